@@ -28,16 +28,16 @@ if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:  # it stands there already when
 
 def post_fork(server: object, worker: Worker) -> None:
     """Each process has its own temporary folder, since each may be killed by itself."""
-    from nerima_core.common import scratch
+    from nerima_core.common import temp_files
 
-    scratch.adopt()
+    temp_files.adopt()
 
 
 def child_exit(server: object, worker: Worker) -> None:
     """However a process ended, its temporary files go at once."""
-    from nerima_core.common import scratch
+    from nerima_core.common import temp_files
 
-    scratch.sweep()
+    temp_files.sweep()
 
 
 def worker_abort(worker: object) -> None:

@@ -7,15 +7,15 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.db.models import Exists, OuterRef, QuerySet
 from django.utils.text import Truncator
 
-from councils.agenda import call_offs
+from councils.agenda import cancelled_proposals
 from councils.agenda.activities import ActivityReport
-from councils.agenda.call_offs import CallOff
+from councils.agenda.cancelled_proposals import CallOff
 from councils.agenda.matters import OFFERED, Matter, open_items, register
 from councils.agenda.presenters import build_presenters
 from councils.letters.queries import closed_items
 from councils.models import AgendaItem, Presenter, Result
 from nerima_core.common.wareki import format_date
-from nerima_core.history.memo import CONSTANT_TABLES
+from nerima_core.history.result_cache import CONSTANT_TABLES
 from registry.records.models import Proposal
 
 CONSTANT_TABLES.add(MigrationRecorder.Migration._meta.db_table)  # or the home would not keep its tasks
@@ -25,7 +25,7 @@ register(ActivityReport)
 
 @register
 class CalledOffProposal(Matter):
-    code = call_offs.MATTER_KIND
+    code = cancelled_proposals.MATTER_KIND
     page = "proposal_list"
     is_paper_ready = False  # the reason was written for the office, so the secretariat reads it first
 
@@ -38,7 +38,7 @@ class CalledOffProposal(Matter):
 
     @classmethod
     def rows(cls, day: date) -> QuerySet[Proposal]:
-        return call_offs.proposals()
+        return cancelled_proposals.proposals()
 
     @classmethod
     def offered(cls, day: date, *, also_listed: bool) -> list[Matter]:
@@ -51,7 +51,7 @@ class CalledOffProposal(Matter):
             return []
         listed_at = cls._listed_at(only_settled=also_listed)
         found: list[Matter] = []
-        for key, events in sorted(call_offs.call_offs_of(list(proposals)).items()):
+        for key, events in sorted(cancelled_proposals.call_offs_of(list(proposals)).items()):
             untold = [event for event in events if event.day >= day - OFFERED]
             if key in listed_at:
                 untold = [event for event in untold if event.at > listed_at[key]]

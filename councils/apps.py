@@ -27,13 +27,13 @@ class CouncilsConfig(AppConfig):
         from councils.meetings.schedule import planned_meetings
         from councils.meetings.services.proposal_sync import connect_signals
         from councils.meetings.sheets import register_convocation
-        from councils.members.member_table import register_members
+        from councils.members.resources import register_members
         from councils.members.services.bodies import follow_renaming
         from councils.minutes import search_minutes
-        from councils.minutes.keeping import register_printing
+        from councils.minutes.pdf_storage import register_printing
         from councils.minutes.sheets import register_minutes
-        from councils.papers.counts import coming_items_without_paper
         from councils.papers.distributing import register_work
+        from councils.papers.missing_papers import coming_items_without_paper
         from councils.papers.packet import register_packet
         from councils.papers.sheets import MEETING_PAPER_SHEET
         from councils.papers.uploads import distributed_uploads
@@ -42,7 +42,7 @@ class CouncilsConfig(AppConfig):
         from incidents.cases.council_reports import register_agenda_items
         from nerima_core.dispatches import kinds
         from nerima_core.files.gate import exposures
-        from nerima_core.organization.renaming import ward_renamed
+        from nerima_core.organization.municipality_changes import ward_renamed
         from nerima_core.printing import sheets
         from nerima_core.search import documents
         from oversight.assessments.standing import REVIEW_MEETINGS

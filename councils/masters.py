@@ -2,7 +2,7 @@
 
 from django.urls import reverse
 
-from councils.members.closed_meetings import on_closed_meetings
+from councils.members.past_meeting_effects import on_closed_meetings
 from councils.models import Body, BodyRule, OutcomePhrase, Term
 from nerima_core.administration.master_data.registry import Group, Master, register
 

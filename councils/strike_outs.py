@@ -7,7 +7,7 @@ from councils.meetings.paper_kinds import Convocations, PublishedMinutes
 from councils.minutes.sheets import CODE
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.files.models import KeptPaper
-from nerima_core.history.dependants import Relation
+from nerima_core.history.related_objects import Relation
 from nerima_core.organization.permissions.states import REJECTED, SETTLED
 from nerima_core.organization.strike_outs import StrikeOut
 

@@ -10,10 +10,10 @@ from councils.agenda.presenter_matching import PresenterMatcher
 from councils.minutes import confidentiality, search_minutes
 from councils.models import AgendaItem, Meeting, MeetingPaper, Presenter
 from councils.search import BEFORE_THE_COUNCIL, KIND
-from nerima_core.common import newer
+from nerima_core.common import schema_version
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.keys import WrongKeys
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.search import writing
 
 logger = logging.getLogger("councils.upgrading")
@@ -21,7 +21,7 @@ logger = logging.getLogger("councils.upgrading")
 
 def after_migrate(using: str, **kwargs: Any) -> None:
     """Receiver of `post_migrate`."""
-    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+    if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     _renew_search_documents()
     try:

@@ -10,8 +10,8 @@ from councils.letters import views as letters
 from councils.meetings.views import attendance, meetings, preparation, results, running, stages, undos
 from councils.members.views import bodies, members
 from councils.minutes.views import importing, minutes, minutes_corrections, minutes_editor
+from councils.minutes.views.attending_officials import NameWardSideView
 from councils.minutes.views.publication import ConfirmPublicationView
-from councils.minutes.views.ward_side import NameWardSideView
 from councils.papers import views as papers
 from nerima_core.web.menu import in_menu
 from nerima_core.web.strike_outs import StrikeOutView

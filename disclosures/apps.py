@@ -10,11 +10,11 @@ class DisclosuresConfig(AppConfig):
     def ready(self) -> None:
         from django.db.models.signals import post_migrate
 
-        from disclosures.appeals.reports import register_reports
+        from disclosures.appeals.board_opinions import register_reports
         from disclosures.cases.sheets.erasure import register_erasure
         from disclosures.cases.sheets.request_form import REQUEST_FORM_SHEET
         from disclosures.deadlines.services.deadlines import recount_all, recount_rolling
-        from disclosures.decisions.services.answering import DRAFTING
+        from disclosures.decisions.services.department_answers import DRAFTING
         from disclosures.demo.demo import load_terms
         from disclosures.demo.demo_requests import load_requests
         from disclosures.disposing import register_requests
@@ -25,24 +25,24 @@ class DisclosuresConfig(AppConfig):
         from disclosures.letters.sheets.letters import register_letters
         from disclosures.models import ClosedDay, TermPolicy
         from disclosures.redaction.jobs import register_redaction
-        from disclosures.redaction.services.redacting import register_jobs
+        from disclosures.redaction.services.upload_checks import register_jobs
         from disclosures.requesters.services.names import register_guard
         from disclosures.search import DOCUMENTS
         from disclosures.shares import register_shares
         from disclosures.upgrading import after_migrate
-        from nerima_core.common import counter
+        from nerima_core.common import service_counter
         from nerima_core.dispatches import kinds
         from nerima_core.history import actions
         from nerima_core.history.signals import rows_written
-        from nerima_core.organization import modules
+        from nerima_core.organization import features
         from nerima_core.printing import sheets
         from nerima_core.search import documents
         from registry.records.demo.demo import register_part
 
-        modules.OF_THE_ORDINANCE.update(f"kind={kind}" for kind in RequestKind if kind not in kinds_on(ACT_BEGINS))
+        features.OF_THE_ORDINANCE.update(f"kind={kind}" for kind in RequestKind if kind not in kinds_on(ACT_BEGINS))
         actions.register(DRAFTING, "照会への回答の一時保存")
-        counter.register("place", counter_place)
-        counter.PLACE_TRAILS.append(counter_places)
+        service_counter.register("place", counter_place)
+        service_counter.PLACE_TRAILS.append(counter_places)
         rows_written.connect(recount_all, sender=TermPolicy)
         rows_written.connect(recount_rolling, sender=ClosedDay)
         post_migrate.connect(after_migrate, sender=self)

@@ -10,9 +10,9 @@ from disclosures.cases.services import erasing
 from disclosures.models import DisclosureRequest, Erasure, RequestStatus
 from disclosures.models.requests import DISPOSAL_KIND
 from disclosures.requesters.services import trail_texts
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.history.casekeys import CaseKey
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.disposal import kinds
 from registry.disposal.kinds import Finished
 
@@ -30,7 +30,7 @@ def register_requests() -> None:
             erase=_erase,
             erase_checks=True,
             remains=lambda pk: Erasure.objects.get(case=pk).remains,
-            erased_files=lambda pk: issued.files_under(DisclosureRequest.objects.get(pk=pk).key),
+            erased_files=lambda pk: issued_pdfs.files_under(DisclosureRequest.objects.get(pk=pk).key),
             key=lambda pk: CaseKey.objects.filter(pk__in=DisclosureRequest.objects.filter(pk=pk).values("key")).first(),
         )
     )

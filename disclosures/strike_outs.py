@@ -8,7 +8,7 @@ from disclosures.models.requests import AboutRequest
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files.models import KeptPaper
-from nerima_core.history.dependants import Relation
+from nerima_core.history.related_objects import Relation
 from nerima_core.organization.strike_outs import StrikeOut
 
 _DISPATCHES = Dispatch.objects.filter(kind=models.Letter.PAPER_KIND)

@@ -11,18 +11,18 @@ from django.db.models import BooleanField, Case, Exists, F, OuterRef, Q, QuerySe
 from django.urls import reverse, reverse_lazy
 
 from disclosures.appeals.tasks import AppealsUnderWay, StaysToDecide, open_appeals
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.narrowing import KEPT_ENOUGH
 from disclosures.cases.open_points import DONE, EXECUTE, REFUND, WAITS, awaits_execution, with_waits
 from disclosures.cases.steps import steps_after_notice, steps_of
 from disclosures.cases.steps.codes import StepCode
-from disclosures.cases.steps.waits import RequestWait, present_wait
-from disclosures.deadlines.notices import deadline_runs, left_on
+from disclosures.cases.steps.pending_events import RequestWait, present_wait
+from disclosures.deadlines.notice_dates import deadline_runs, left_on
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.renewals import renewals_of
 from disclosures.deadlines.services.deadlines import policy_of, prefetch_policies
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
-from disclosures.execution.plans import Plan
+from disclosures.execution.handover_plans import Plan
 from disclosures.execution.tasks import RemediesToRecord
 from disclosures.models import (
     Appeal,
@@ -38,7 +38,7 @@ from disclosures.models import (
     RequestCorrection,
     RequestStatus,
 )
-from disclosures.redaction.drafts import Draft
+from disclosures.redaction.copy_status import Draft
 from disclosures.redaction.tasks import ExposuresToSettle
 from nerima_core.common import fiscal_year
 from nerima_core.common.countdown import Countdown
@@ -46,11 +46,11 @@ from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Approval, Dispatch, Status
 from nerima_core.organization import rules
 from nerima_core.organization.permissions.disclosures import DISCLOSURES
-from nerima_core.web.steps import Step, awaited, current
+from nerima_core.web.steps import Step, blocking_step, current_step
 from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, register
-from nerima_core.web.tasks.arrivals import last_of, latest
 from nerima_core.web.tasks.keys import approval_key, paper_key
 from nerima_core.web.tasks.sources import WEEK
+from nerima_core.web.tasks.start_dates import last_of, latest
 
 _AFTER_THE_NOTICE = (EXECUTE, REFUND, DONE, "fee", "remedy", "appeal")
 _EVENTS = {
@@ -84,7 +84,7 @@ def verb_of(code: str, name: str = "") -> str:
 
 def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str, str]:
     """The button of the task of the step's letter, or else the decision's: the home then names the deed once."""
-    for one in related_rows.every(case, "letters"):
+    for one in prefetches.every(case, "letters"):
         if one.stage == Approval.APPROVED:
             form = reverse("issue_letter", args=[case.pk, one.pk])
         else:
@@ -99,7 +99,7 @@ def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str,
 def _approvals(case: DisclosureRequest) -> list[str]:
     """Return the keys of the awaited approvals of those letters that must leave by the decision's deadline."""
     in_time = (LetterKind.DECISION, LetterKind.EXTENSION, LetterKind.MASS)
-    letters = [letter for letter in related_rows.every(case, "letters") if letter.kind in in_time]
+    letters = [letter for letter in prefetches.every(case, "letters") if letter.kind in in_time]
     return [approval_key(letter.dispatch_key) for letter in letters if letter.stage == Approval.REQUESTED]
 
 
@@ -124,7 +124,7 @@ def _last_event(case: DisclosureRequest) -> date | None:
         *(
             getattr(row, field)
             for relation, fields in _EVENTS.items()
-            for row in related_rows.standing(case, relation)
+            for row in prefetches.standing(case, relation)
             for field in fields
         )
     )
@@ -132,8 +132,8 @@ def _last_event(case: DisclosureRequest) -> date | None:
 
 def _new_answers(case: DisclosureRequest) -> list[str]:
     """Return the names of the departments that have answered since the last decision."""
-    decided_on = latest(*(outcome.decided_on for outcome in related_rows.standing(case, "outcomes"))) or date.min
-    referrals = related_rows.standing(case, "referrals")
+    decided_on = latest(*(outcome.decided_on for outcome in prefetches.standing(case, "outcomes"))) or date.min
+    referrals = prefetches.standing(case, "referrals")
     names = (row.department.name for row in referrals if row.answered_on and row.answered_on > decided_on)
     return list(dict.fromkeys(names))
 
@@ -166,11 +166,11 @@ class RequestsToDecide(OnOfficeDays):
         return super().read(rows.with_statutory_maximum())
 
     def tasks(self, items: list[Any]) -> list[Task]:
-        related_rows.prefetch(items)
+        prefetches.prefetch(items)
         partly_decided = [
-            case for case in items if case.status == RequestStatus.OPEN and related_rows.standing(case, "outcomes")
+            case for case in items if case.status == RequestStatus.OPEN and prefetches.standing(case, "outcomes")
         ]
-        related_rows.prefetch(partly_decided, "applications", "payments")
+        prefetches.prefetch(partly_decided, "applications", "payments")
         may = {action for action in DISCLOSURES if rules.may_in_state(self.user, action, RequestStatus.OPEN)}
         return [replace(self._task(case, may), approvals=_approvals(case)) for case in items]
 
@@ -183,26 +183,26 @@ class RequestsToDecide(OnOfficeDays):
             waits = [step.wait for step in steps if step.is_open and not step.optional]
             overdue = (other for other in waits if isinstance(other, RequestWait) and other.is_due(self.day))
             return _as_wait(self.line(case, detail=term), next(overdue, wait), self.day)
-        step = current(steps) or awaited(steps) or steps[-1]
+        step = current_step(steps) or blocking_step(steps) or steps[-1]
         form = {"button": step.button.label} | _paper_button(case, step.button.url) if step.button else {}
         later = dropwhile(lambda other: other.code != StepCode.DECIDED, steps)
-        if left := [other.title for other in later if other is not step and current([other])]:
+        if left := [other.title for other in later if other is not step and current_step([other])]:
             term += f"ほかに必要な対応：{'、'.join(left)}"
         task = self.line(case, verb=verb_of(step.code, step.name), detail=f"{step.note}　{term}".strip(), **form)
         if step.button and (answered := _new_answers(case)):
             task = replace(task, detail=f"{'、'.join(answered)}が回答　{task.detail}".strip(), is_handed_over=True)
-        if case.due_on is None and any(map(renewals_of, related_rows.standing(case, "corrections"))):
+        if case.due_on is None and any(map(renewals_of, prefetches.standing(case, "corrections"))):
             # Only its note has the day of a renewal.
-            return replace(task, since=latest(*(note.happened_on for note in related_rows.standing(case, "notes"))))
+            return replace(task, since=latest(*(note.happened_on for note in prefetches.standing(case, "notes"))))
         return task
 
     def calendar_items(self) -> list[Any]:
         cases = list(super().calendar_items())
-        related_rows.prefetch(cases, "referrals")
+        prefetches.prefetch(cases, "referrals")
         return cases
 
     def dates(self, row: Any) -> Iterator[Due]:
-        asked = sorted({one.department.full_name for one in related_rows.standing(row, "referrals")})
+        asked = sorted({one.department.full_name for one in prefetches.standing(row, "referrals")})
         title = f"{row}（{STATUTORY_MAXIMUM}）" if row.is_statutory_maximum else str(row)
         yield from self.entry(row, title=title, outside_title=title, departments=asked)
         if left_on(row, "mass_notified_on") and row.due_on and row.rest_by != row.due_on:
@@ -276,7 +276,7 @@ class RequestsToFinish(OnOfficeDays):
 
     def tasks(self, items: list[Any]) -> list[Task]:
         notified = [case for case in items if case.is_running or case.waits_for in _AFTER_THE_NOTICE]
-        related_rows.prefetch_decided(notified)
+        prefetches.prefetch_decided(notified)
         prefetch_policies(notified)
         actions = (*DISCLOSURES, "edit_redaction")
         may = {action for action in actions if rules.may_in_state(self.user, action, RequestStatus.DECIDED)}
@@ -284,7 +284,7 @@ class RequestsToFinish(OnOfficeDays):
 
     def _task(self, row: Any, steps: list[Step]) -> Task:
         since = _last_event(row) if steps else row.last_ruled_on
-        step = current(steps) or awaited(steps)
+        step = current_step(steps) or blocking_step(steps)
         if step and isinstance(step.wait, RequestWait):
             return _as_wait(self.line(row, since=since, detail=step.note), step.wait, self.day)
         if step and step.code == StepCode.COPY_CHECK:  # whoever may approve it has a task of CopiesToCheck
@@ -304,7 +304,7 @@ class RequestsToFinish(OnOfficeDays):
 
     def _promised_day(self, case: DisclosureRequest, since: date | None) -> date | None:
         """A notice names the days that the sending takes. Of several notices, the shortest promise counts."""
-        plans = [Plan(outcome, self.day) for outcome in related_rows.standing(case, "outcomes")]
+        plans = [Plan(outcome, self.day) for outcome in prefetches.standing(case, "outcomes")]
         days = [plan.preparation_days for plan in plans if plan.preparation_days is not None]
         return self.office_days.open_day(since + timedelta(days=min(days))) if since and days else None
 

@@ -19,12 +19,12 @@ from disclosures.letters.drafting import FAMILY
 from disclosures.letters.layout_blanks import unnamed_fault, with_names
 from disclosures.models import Appeal, DisclosureRequest, Ground, Mark, MarkState, Phrase, ProofKind, TermPolicy
 from disclosures.redaction.services.exposures import record_exposures
-from nerima_core.common import newer
+from nerima_core.common import schema_version
 from nerima_core.common.municipality import current
 from nerima_core.history.keys import WrongKeys
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import read_fixture
-from nerima_core.printing import parts
+from nerima_core.printing import layout_parts
 from nerima_core.printing.layouts import SEED
 from nerima_core.printing.models import SheetLayout
 
@@ -72,7 +72,7 @@ _RELEASED = {"proof_kinds": 5, "grounds": 10}
 
 def after_migrate(using: str, **kwargs: Any) -> None:
     """`post_migrate`. Today's models fit only a database that has all migrations."""
-    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+    if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     try:
         update_reference_data()
@@ -105,7 +105,7 @@ def policy_warnings() -> Iterator[str]:
 def layout_warnings() -> Iterator[str]:
     """A sentence for each layout of a letter with a blank that could not be named. Its page says the same."""
     for layout in SheetLayout.objects.filter(code__startswith=FAMILY):
-        for path, text in parts.texts_of(layout.as_mapping()).items():
+        for path, text in layout_parts.texts_of(layout.as_mapping()).items():
             if fault := unnamed_fault(path, text):
                 yield f"警告：様式「{layout.name}」（{layout.period}）の開示の実施：{fault}"
 
@@ -114,8 +114,8 @@ def layout_warnings() -> Iterator[str]:
 def name_layout_blanks() -> None:
     """Name the blanks in the layouts that the office has edited. Drafts print from their own words, and stay."""
     for layout in SheetLayout.objects.filter(code__startswith=FAMILY):
-        texts = {path: with_names(path, text) for path, text in parts.texts_of(layout.as_mapping()).items()}
-        wording = parts.with_texts(layout.as_mapping(), texts)["wording"]
+        texts = {path: with_names(path, text) for path, text in layout_parts.texts_of(layout.as_mapping()).items()}
+        wording = layout_parts.with_texts(layout.as_mapping(), texts)["wording"]
         if wording != layout.wording:
             layout.wording = wording
             layout.save_as(SYSTEM, action=SEED, reason="記入欄を差込み項目に変更")

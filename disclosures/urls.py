@@ -3,10 +3,10 @@
 from django.urls import path
 
 from disclosures.appeals import views as appeals
+from disclosures.case_page import views as desk
 from disclosures.cases.views import closing, log, receiving, request_forms
 from disclosures.deadlines import views as terms
 from disclosures.decisions.views import deciding, referring
-from disclosures.desk import views as desk
 from disclosures.execution.views import afterwards, events, fees, slips
 from disclosures.letters import views as letters
 from disclosures.redaction import urls as redaction_urls

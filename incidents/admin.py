@@ -14,7 +14,7 @@ from incidents.cases.views.answering import KIND_COLUMN, OCCURRED_COLUMN, TITLE_
 from incidents.models import Incident, Statement
 from incidents.statements.joint_releases import readable_about
 from incidents.statements.sheets import code_of
-from nerima_core.common import leaks
+from nerima_core.common import breach_rules
 from nerima_core.web.list_admin import ListAdmin
 from nerima_core.web.register_admin import RegisterAdminMixin
 
@@ -24,7 +24,7 @@ class PublicationPolicyForm(forms.ModelForm):
 
     at_once_heads = forms.MultipleChoiceField(
         label="直ちに公表する号",
-        choices=[(head.code, f"{head.article}　{head.words}") for head in leaks.HEADS],
+        choices=[(head.code, f"{head.article}　{head.words}") for head in breach_rules.HEADS],
         widget=forms.CheckboxSelectMultiple,
         required=False,
     )

@@ -10,7 +10,7 @@ class IncidentsConfig(AppConfig):
 
     def ready(self) -> None:
         from incidents.cases.links import incidents_panel
-        from incidents.cases.rechecks import ENDED_INCIDENTS, PUBLISHED_TABLES
+        from incidents.cases.reopened_duties import ENDED_INCIDENTS, PUBLISHED_TABLES
         from incidents.demo.demo import load_incidents
         from incidents.demo.demo_publication import load_publication
         from incidents.demo.demo_statements import load_statements

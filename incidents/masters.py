@@ -1,7 +1,7 @@
 """The masters of incidents."""
 
 from incidents.admin import PublicationPolicyForm
-from incidents.cases.first_hour import standard_response
+from incidents.cases.initial_response import standard_response
 from incidents.models import CauseCode, IncidentKind, LeakPolicy, PublicationPolicy, ResponsePolicy
 from nerima_core.administration.master_data.registry import Group, Master, Occasion, register
 

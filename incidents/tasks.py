@@ -8,14 +8,14 @@ from django.db.models import CharField, Count, Exists, OuterRef, Q, QuerySet, Su
 from django.db.models.functions import Cast, Coalesce, Concat
 from django.urls import reverse, reverse_lazy
 
-from incidents.audiences.tasks import UpdatesOwed
 from incidents.cases.council_reports import items_without_report, report_due_on
 from incidents.cases.narrowing import TO_FINISH
-from incidents.cases.promises import unknown_items
-from incidents.cases.rechecks import PUBLISHED_TABLES, outdated
-from incidents.cases.step_parts import tab_url
+from incidents.cases.open_commitments import unknown_items
+from incidents.cases.reopened_duties import PUBLISHED_TABLES, outdated
+from incidents.cases.step_helpers import tab_url
 from incidents.duties.awaited_facts import awaited_by, awaited_words, with_awaited_facts
 from incidents.duties.tasks import TO_ACCEPT, ReportsOwed, acceptance, shared_duties
+from incidents.follow_up_notices.tasks import UpdatesOwed
 from incidents.models import (
     DutyAnswer,
     DutyReply,
@@ -31,15 +31,15 @@ from incidents.models import (
     TimelineEvent,
     YearlyTable,
 )
-from incidents.plain.conditions import looks_plain
 from incidents.publication.publishing import overtaken, periods, policy_on, suggestion, unpublished
+from incidents.simple_cases.conditions import looks_plain
 from nerima_core.common.publication import awaits_upload
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.models import TrackedModel
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Calendar, Priority, Task, TaskSource, department_names, register
-from nerima_core.web.tasks.arrivals import first_of, first_written, last_written, latest
 from nerima_core.web.tasks.keys import case_key_of
+from nerima_core.web.tasks.start_dates import first_of, first_written, last_written, latest
 
 __all__ = ["ReportsOwed", "UpdatesOwed"]  # importing them registers them
 

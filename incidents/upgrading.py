@@ -6,8 +6,7 @@ from datetime import timedelta
 from django.db import DEFAULT_DB_ALIAS, transaction
 from django.utils import timezone
 
-from incidents.account import conversion as account_conversion
-from incidents.audiences import conversion
+from incidents.follow_up_notices import upgrading
 from incidents.models import (
     CauseCode,
     Incident,
@@ -16,11 +15,12 @@ from incidents.models import (
     Measure,
     YearlyTable,
 )
+from incidents.public_explanation import upgrading as account_conversion
 from incidents.publication import publishing, sheets
 from incidents.statements import wording_baselines
-from nerima_core.common import newer
+from nerima_core.common import schema_version
 from nerima_core.history.keys import WrongKeys
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 
 ATTACK_KINDS = [{"name": name, "is_attack": True} for name in ("不正アクセス", "ランサムウェア")]
 ATTACK_CAUSES = [{"name": name} for name in ("不正アクセス（脆弱性・認証情報の悪用）", "ランサムウェア等への感染")]
@@ -28,11 +28,11 @@ ATTACK_CAUSES = [{"name": name} for name in ("不正アクセス（脆弱性・�
 
 def after_migrate(using: str, **kwargs: object) -> None:
     """`post_migrate`. An empty database stays empty, so that a backup can be restored into it."""
-    if using != DEFAULT_DB_ALIAS or not newer.is_migrated() or not IncidentKind.objects.exists():
+    if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated() or not IncidentKind.objects.exists():
         return
     try:
         add_attacks("edit_reference")
-        conversion.convert()
+        upgrading.convert()
         _make_notes_private()
         _add_substitute_tasks()
         _add_publication_tasks()

@@ -2,13 +2,13 @@
 
 from django.urls import path
 
-from incidents.account import views as account
-from incidents.audiences import views as audiences
+from incidents.case_page import views as desk
 from incidents.cases.views import case, closing, dates, log, measures, relations
-from incidents.desk import views as desk
 from incidents.duties.views import added_items, duties, tellings
-from incidents.plain import views as plain
+from incidents.follow_up_notices import views as audiences
+from incidents.public_explanation import views as account
 from incidents.publication.views import postings, publication, years
+from incidents.simple_cases import views as plain
 from incidents.spreading.views import spread_answers, spreading
 from incidents.statements import views as statements
 from incidents.timeline import new_facts

@@ -8,12 +8,12 @@ from django.http import HttpRequest, HttpResponse
 
 from nerima_core.common.fields import completed_dates
 from nerima_core.common.middleware import Middleware
-from nerima_core.dispatches.services.lapses import lapse_changed_approvals
+from nerima_core.dispatches.services.stale_approvals import lapse_changed_approvals
 from nerima_core.history.request_writes import RequestWrites, watch_writes
 from nerima_core.web import menu_counts
 from nerima_core.web.tasks.notices import read_done_by_step
 from nerima_privacy.public.site.announcements import announce_site_update
-from registry.activities.copies.announcements import announce_outdated_entries
+from registry.activities.entry_updates.announcements import announce_outdated_entries
 
 logger = logging.getLogger("nerima_privacy.after_step")
 

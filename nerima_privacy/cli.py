@@ -7,7 +7,7 @@ import socket
 import sys
 from collections.abc import Sequence
 
-from nerima_core.common import attempts
+from nerima_core.common import crash_markers
 from nerima_privacy import paths
 from nerima_privacy.paths import version
 
@@ -94,14 +94,16 @@ def manage(argv: list[str]) -> None:
     _ignore_current_folder()
     _use_utf8()
     if argv[1:2] == ["backup"] and not {"-h", "--help", "--version"} & {*argv}:
-        attempts.begin(paths.var_dir() / attempts.BACKUP)  # before settings and arguments, which may be the fault
+        crash_markers.begin(
+            paths.var_dir() / crash_markers.BACKUP
+        )  # before settings and arguments, which may be the fault
     # What a start imports stays alive, so collecting garbage meanwhile only costs time.
     gc.disable()
     import django
     from django.core.exceptions import ImproperlyConfigured
     from django.core.management import execute_from_command_line
 
-    from nerima_core.common import scratch
+    from nerima_core.common import temp_files
 
     # With the keys of the ward's server a command must never work as on one's own machine, which makes keys of its own.
     usual = "production" if "HISTORY_KEY" in os.environ else "dev"
@@ -117,7 +119,7 @@ def manage(argv: list[str]) -> None:
 
     from nerima_core.history.keys import WrongKeys
 
-    scratch.adopt()
+    temp_files.adopt()
     try:
         execute_from_command_line(argv)
     except WrongKeys as wrong:
@@ -134,10 +136,10 @@ def manage(argv: list[str]) -> None:
 def _lacks_tables() -> bool:
     from django.db import Error
 
-    from nerima_core.common import newer
+    from nerima_core.common import schema_version
 
     try:
-        return not newer.is_migrated()
+        return not schema_version.is_migrated()
     except Error:  # the database does not answer at all, which the first error says
         return False
 

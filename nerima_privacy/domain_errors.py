@@ -9,9 +9,9 @@ from nerima_core.common.middleware import Middleware
 from nerima_core.history.errors import DomainError
 from nerima_core.organization.paper_approvals import PaperApprovalMissing
 from nerima_core.organization.rules import NotPermitted
-from nerima_core.printing import in_use
-from nerima_core.web.late_steps import answer_late
+from nerima_core.printing import request_layouts
 from nerima_core.web.paper_approvals import ask_for_approval
+from nerima_core.web.state_conflicts import answer_late
 from nerima_privacy.home.errors import unavailable
 
 logger = logging.getLogger("home.middleware")  # the released name: log collectors filter by it
@@ -24,7 +24,7 @@ class DomainErrorMiddleware(Middleware):
     """
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        with in_use.watch_layouts():
+        with request_layouts.watch_layouts():
             return self.get_response(request)
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
@@ -36,7 +36,7 @@ class DomainErrorMiddleware(Middleware):
             return ask_for_approval(request, exception)
         if isinstance(exception, NotPermitted):
             return answer_late(request, exception)
-        refusal = in_use.broken_layout_behind(exception) or exception
+        refusal = request_layouts.broken_layout_behind(exception) or exception
         if isinstance(refusal, DomainError):
             return render(request, "409.html", {"message": str(refusal)}, status=409)
         return None

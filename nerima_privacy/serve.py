@@ -17,8 +17,8 @@ from django.core.management import CommandError, call_command
 from django.urls import reverse
 from gunicorn.app.wsgiapp import WSGIApplication
 
-from nerima_core.common import newer, scratch
-from nerima_core.notices.workers.keeper import Keeper
+from nerima_core.common import schema_version, temp_files
+from nerima_core.notices.workers.supervisor import Keeper
 from nerima_privacy import paths
 from nerima_privacy.operations import static_files
 from nerima_privacy.settings import checks
@@ -80,7 +80,7 @@ def _migrate() -> None:
     unfinished = paths.var_dir() / "migrate-unfinished"
     if unfinished.exists():
         print("前回の表の更新が完了していないため、続きを実行します。", flush=True)
-    if unfinished.exists() or not newer.is_migrated():
+    if unfinished.exists() or not schema_version.is_migrated():
         print("データベースを準備しています（数分かかることがあります）…", flush=True)
         unfinished.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         unfinished.touch()
@@ -118,7 +118,7 @@ def run(*, is_new_ward: bool) -> None:
     # What a start loads stays: looking through it for garbage every 700 objects took a seventh of the time.
     gc.set_threshold(1_000_000)
     checks.set_up()
-    scratch.adopt()
+    temp_files.adopt()
     checks.refuse_unsafe_settings()
     checks.refuse_missing_packages()
     prepare(is_new_ward=is_new_ward)

@@ -17,7 +17,7 @@ from django.urls import Resolver404
 from nerima_core.history import page_tokens
 from nerima_core.history.links import Link
 from nerima_core.organization.permissions import PUBLIC_PAGES
-from nerima_core.organization.permissions.shown import SHOWN
+from nerima_core.organization.permissions.version_checked_actions import SHOWN
 from nerima_core.web.routes import Route
 
 _POST_FORM = re.compile(r'<form\b([^>]*\bmethod="post"[^>]*)>(.*?)</form>', re.DOTALL)

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from nerima_core.common.tables.reading import read_book
+from nerima_core.common.tables.reader import read_book
 
 
 class Row(NamedTuple):

@@ -4,7 +4,7 @@ from functools import cache
 from pickle import dumps, loads
 
 from nerima_core.history import bulk
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.printing.layouts import SEED, read_seeds
 from nerima_core.printing.models import SheetLayout
 

@@ -18,7 +18,7 @@ SQLITE, POSTGRESQL = ENGINES = ("sqlite", "postgresql")
 ASKS_THE_DATABASE = {"django_db_setup", "live_server"}  # `db` and every fixture with rows ask for the first
 # No fixture shows these two needs, so they are read from what the test's file imports.
 PROCESS_MODULES = {"subprocess", "multiprocessing", "tests.elsewhere"}
-PDF_MODULES = {"pikepdf", "tests.printing.papers", "tests.files.blackout.pages"}
+PDF_MODULES = {"pikepdf", "tests.printing.papers", "tests.files.redaction_engine.pages"}
 # A single test of these takes minutes. Started late, it would keep one worker busy while the others wait.
 LONGEST = (
     "tests/upgrade/test_upgrade",

@@ -14,7 +14,7 @@ from councils.models import AgendaItem, Body, Meeting, MeetingStatus
 from councils.models.votes import NO_DECISION
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.printing.prose.cleaning import BAR
+from nerima_core.printing.prose.paste_cleanup import BAR
 from registry.activities.models import ActivityVersion
 from registry.filing.states import ActivityStatus
 

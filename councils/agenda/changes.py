@@ -3,18 +3,18 @@
 from collections.abc import Collection, Sequence
 from datetime import date
 
-from councils.agenda import call_offs
+from councils.agenda import cancelled_proposals
 from councils.agenda.activities import newer_report
 from councils.agenda.agenda import Part, read
 from councils.agenda.presenters import MAX_LENGTH, build_presenters, presenters_by_item, presenters_of, printed_names
 from councils.models import AgendaItem, Meeting, MeetingStatus, Presenter
-from nerima_core.common.repeated_reads import read_once, remember
-from nerima_core.history.facts import ChangedFact
+from nerima_core.common.request_cache import remember, request_cached
+from nerima_core.history.fact_snapshots import ChangedFact
 from registry.records.models import Proposal
 from registry.records.states import Status
 
 _LABELS = {"presenter": "説明担当課", "title": "件名", "proposal": "案件", "matter_keys": "対象の業務"}
-_agenda = read_once(read)
+_agenda = request_cached(read)
 
 type ProposalTrail = set[tuple[int, str, int]]  # each proposal's key with every title and department that it has had
 
@@ -32,7 +32,7 @@ def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> li
     return _outdated_fields(meeting, tuple(line.item for part in parts for line in part.lines))
 
 
-@read_once
+@request_cached
 def _outdated_fields(meeting: Meeting, items: tuple[AgendaItem, ...]) -> list[tuple[AgendaItem, str, str]]:
     trail = _proposal_trail(items)
     titles = {(key, title) for key, title, _ in trail}
@@ -46,7 +46,7 @@ def _outdated_fields(meeting: Meeting, items: tuple[AgendaItem, ...]) -> list[tu
             now = {"presenter": printed_names(presenters)[:MAX_LENGTH]} | now
         if proposal and proposal.status == Status.WITHDRAWN:
             now = {"proposal": "取下げ（議題から削除します）"}
-        if call_offs.was_undone(item):
+        if cancelled_proposals.was_undone(item):
             now = {"proposal": "取りやめの取消し（議題から削除します）"}
         if report := newer_report(item, meeting):
             now["matter_keys"] = f"{len(report.events)}件（資料の本文を作り直します）"

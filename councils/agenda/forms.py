@@ -16,11 +16,11 @@ from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Amendment, BlockKind, Meeting, Subject
 from incidents.models import Incident
 from nerima_core.common import fiscal_year
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.validators import reason_text
 from nerima_core.common.wareki import format_date
-from nerima_core.organization import modules
-from nerima_core.web.forms import RowForm, StepForm, area, text_box
+from nerima_core.organization import features
+from nerima_core.web.forms import OptimisticLockForm, StepForm, textarea_field, textarea_widget
 
 # A file comes from the list of what waits, 事前一括承認基準の適用 with it.
 _FREE_SUBJECTS = [
@@ -28,7 +28,7 @@ _FREE_SUBJECTS = [
 ]
 
 
-class BlockForm(WardForm):
+class BlockForm(ProjectForm):
     """区分の追加."""
 
     kind = forms.ChoiceField(label="区分", choices=BlockKind.choices)
@@ -37,7 +37,7 @@ class BlockForm(WardForm):
     )
 
 
-class HeadingForm(WardForm):
+class HeadingForm(ProjectForm):
     """区分の見出し."""
 
     heading = forms.CharField(label="見出し", max_length=40)
@@ -49,7 +49,7 @@ class ItemForm(PresenterFieldsForm):
     title = forms.CharField(label="議題", max_length=300)
     is_oral = forms.BooleanField(label="口頭で報告する（資料なし）", required=False)
     is_closed = forms.BooleanField(label="この議題を非公開にする", required=False)
-    closed_ground = text_box("非公開の理由", required=False, help_text="内部の記録です。公表しません。")
+    closed_ground = textarea_field("非公開の理由", required=False, help_text="内部の記録です。公表しません。")
     public_title = forms.CharField(
         label="公表用の議題名",
         required=False,
@@ -72,7 +72,7 @@ class ItemForm(PresenterFieldsForm):
         return given | {"is_public": not given.pop("is_closed")}
 
 
-class EditItemForm(ItemForm, RowForm):
+class EditItemForm(ItemForm, OptimisticLockForm):
     """議題の編集."""
 
     def __init__(self, *args: Any, item: AgendaItem, **kwargs: Any) -> None:
@@ -102,7 +102,7 @@ def offer_matters(form: forms.BaseForm, name: str, offered: Sequence[matters.Mat
     field.choices, field.coerce = [("", first), *((key, str(one)) for key, one in by_key.items())], by_key.get
 
 
-class BringForm(WardForm):
+class BringForm(ProjectForm):
     """Which matter goes to which meeting."""
 
     matter = forms.TypedChoiceField(
@@ -149,7 +149,7 @@ class AddItemForm(ItemForm):
             del self.fields["amendment"]
         incidents = Incident.objects.standing().filter(receipt_year__gte=fiscal_year.of(meeting.held_on) - 1)
         self.fields["incident"].queryset = incidents.select_related("kind", "department")  # type: ignore[attr-defined]
-        if not (modules.is_on("incident_list") and incidents.exists()):
+        if not (features.is_on("incident_list") and incidents.exists()):
             del self.fields["incident"]
         kinds = {part.block.kind for part in parts}
         self._blocks = {str(part.block.pk): part.block for part in parts}
@@ -186,7 +186,7 @@ class AddItemForm(ItemForm):
 
 
 class PointForm(StepForm):
-    point = text_box(
+    point = textarea_field(
         "どの点について意見を聴きますか",
         help_text="意見を聴く案を入力します。例：映像の保存期間を30日とすること。"
         "専門的な知見が特に必要な論点に限り、案件の可否は諮問しません（法第129条）。",
@@ -217,7 +217,7 @@ class GroundForm(StepForm):
             self.fields["ground"].initial = item.consultation.ground
 
 
-class NumberForm(WardForm):
+class NumberForm(ProjectForm):
     """諮問番号."""
 
     number = count_field("諮問番号", least=1, most=100_000, help_text="空欄の場合は、つぎの番号を付番します。")
@@ -231,17 +231,17 @@ class NumberForm(WardForm):
             self.fields["ground"] = _ground_field(item)
 
 
-class CorrectNumberForm(WardForm):
+class CorrectNumberForm(ProjectForm):
     """諮問番号の訂正."""
 
     number = count_field("正しい諮問番号", least=1, most=100_000, required=True)
-    reason = forms.CharField(label="訂正の理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="訂正の理由", widget=textarea_widget(3), validators=[reason_text])
 
 
-class RemoveForm(WardForm):
+class RemoveForm(ProjectForm):
     """議題の取りやめ; the reason is asked once the members are convened."""
 
-    reason = forms.CharField(label="理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="理由", widget=textarea_widget(3), validators=[reason_text])
 
     def __init__(self, *args: Any, needs_reason: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

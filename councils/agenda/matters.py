@@ -34,8 +34,8 @@ from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.files.kinds import FileType
 from nerima_core.files.services import content_of
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
-from nerima_core.organization import modules
+from nerima_core.history.write_context import Actor
+from nerima_core.organization import features
 from oversight.assessments import procedure
 from oversight.assessments.services.assessing import take_back_review, take_review
 from oversight.audits.models import AuditPaper
@@ -294,7 +294,7 @@ def open_items(code: str, row: int | OuterRef) -> QuerySet[AgendaItem]:
 def waiting(day: date, *, also_listed: bool = False) -> list[Matter]:
     """What is on no agenda yet, or was put off; one query for each kind."""
     found: list[Matter] = []
-    for kind in (one for one in _kinds().values() if modules.is_on(one.page)):
+    for kind in (one for one in _kinds().values() if features.is_on(one.page)):
         found += kind.offered(day, also_listed=also_listed)
     return found
 

@@ -8,7 +8,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 from councils.minutes import confidentiality
 from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpStatus, MeetingStatus, Outcome
-from councils.papers import filings
+from councils.papers import proposal_papers
 from councils.papers.readiness import UNDER_WAY
 from nerima_core.notices.harmless_names import register_closed
 from nerima_core.organization import rules
@@ -74,11 +74,11 @@ def on_agendas(user: User, proposal: Proposal) -> SafeString:
     found = _mentions(AgendaItem.objects.filter(proposal=proposal), user)
     if not found:
         return mark_safe("")
-    paper = filings.open_papers(proposal).first() if proposal.is_waiting else None
+    paper = proposal_papers.open_papers(proposal).first() if proposal.is_waiting else None
     may_add = (
         paper is not None
         and rules.may_on(user, "add_to_paper", proposal)
-        and not filings.obstacle_to_addition(paper, user)
+        and not proposal_papers.obstacle_to_addition(paper, user)
     )
     context = {"mentions": found, "proposal": proposal, "paper": paper, "may_add": may_add}
     return render_to_string("councils/_mentions.html", context)

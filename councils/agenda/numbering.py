@@ -7,11 +7,11 @@ from django.db.models import Max
 from councils.meetings.errors import NoBodyRule
 from councils.models import Body, BodyRule, Consultation, Meeting, MeetingStatus, Restart, Term
 from nerima_core.common import fiscal_year
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.history.errors import DomainError
 
 
-@read_once
+@request_cached
 def rule_of(body: Body, day: date) -> BodyRule:
     """審議体の定め in force on `day`; raises NoBodyRule."""
     rule = body.rules.as_of(day).first()

@@ -20,12 +20,12 @@ from councils.models import Presenter
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Assignment, Department, DepartmentKind
-from nerima_core.web.forms import CaseForm
+from nerima_core.web.forms import TwoColumnForm
 
 _SEPARATORS = re.compile(r"[・、,/\s]")
 
 
-class PresenterFieldsForm(CaseForm):
+class PresenterFieldsForm(TwoColumnForm):
     """A select for the usual single department, and a folded list for further ones."""
 
     SECTIONS = (("説明担当課が複数の場合", ("more_departments",)),)

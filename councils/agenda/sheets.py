@@ -10,7 +10,7 @@ from typing import Any
 
 from councils.agenda import agenda
 from councils.agenda.agenda import Line
-from councils.meetings.own_day import as_held
+from councils.meetings.historical_data import as_held
 from councils.models import AgendaItem, Meeting
 from councils.papers.sheets import number_of
 from nerima_core.common.wareki import format_date

@@ -13,8 +13,8 @@ from councils.agenda import matters
 from councils.agenda.candidates import candidates
 from councils.agenda.services.carry_overs import unfinished, waiting_items
 from councils.meetings import deadlines
+from councils.meetings.pending_items import carried_key, proposal_key
 from councils.meetings.tasks import Secretariats
-from councils.meetings.waiting import carried_key, proposal_key
 from councils.models import (
     AgendaItem,
     BlockKind,
@@ -24,7 +24,7 @@ from councils.models import (
 from councils.papers import readiness
 from nerima_core.common.countdown import Countdown
 from nerima_core.web.tasks import Priority, Task, register
-from nerima_core.web.tasks.arrivals import first_written, last_written, local_day
+from nerima_core.web.tasks.start_dates import first_written, last_written, local_day
 from registry.records.models import Proposal
 from registry.records.proposals.tasks import Proposals, proposals_in
 from registry.records.sheets.kinds import KINDS

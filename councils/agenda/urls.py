@@ -2,16 +2,20 @@
 
 from django.urls import path
 
-from councils.agenda.views import points
+from councils.agenda.views import consultation_points
 from councils.papers.addition_views import AddToPaperView
 from nerima_core.web.menu import in_menu
 
 urlpatterns = [
     *in_menu(
         "meeting_list",
-        path("agenda-items/<int:pk>/point/", points.ConsultOnPointView.as_view(), name="consult_on_point"),
-        path("agenda-items/<int:pk>/point/withdraw/", points.WithdrawPointView.as_view(), name="withdraw_point"),
-        path("agenda-items/<int:pk>/ground/", points.ChooseGroundView.as_view(), name="choose_ground"),
+        path("agenda-items/<int:pk>/point/", consultation_points.ConsultOnPointView.as_view(), name="consult_on_point"),
+        path(
+            "agenda-items/<int:pk>/point/withdraw/",
+            consultation_points.WithdrawPointView.as_view(),
+            name="withdraw_point",
+        ),
+        path("agenda-items/<int:pk>/ground/", consultation_points.ChooseGroundView.as_view(), name="choose_ground"),
     ),
     *in_menu("proposal_list", path("proposals/<int:pk>/addition/", AddToPaperView.as_view(), name="add_to_paper")),
 ]

@@ -6,8 +6,8 @@ from difflib import SequenceMatcher
 
 from django.utils.safestring import SafeString
 
-from nerima_core.printing import marks
-from nerima_core.printing.marks import Run
+from nerima_core.printing import text_diff
+from nerima_core.printing.text_diff import Run
 
 OMITTED = "［略］"
 # What stays of a provision that did not change: its number, or the heading 付 則.
@@ -44,7 +44,7 @@ def shortened(rows: list[tuple[str, str]]) -> list[tuple[str, str]]:
 
 def compared(old: str, new: str) -> Compared:
     """One row, marked on both sides; of a provision on one side only, all of it."""
-    return Compared(_marked(marks.runs(old, new)), _marked(marks.runs(new, old)))
+    return Compared(_marked(text_diff.runs(old, new)), _marked(text_diff.runs(new, old)))
 
 
 def _marked(runs: list[Run]) -> SafeString:
@@ -56,7 +56,7 @@ def _marked(runs: list[Run]) -> SafeString:
             found += [Run(before[: cited.start()], False), Run(cited[0] + run.text, True)]
         else:
             found.append(run)
-    return marks.html([run for run in found if run.text])
+    return text_diff.html([run for run in found if run.text])
 
 
 def _lines(text: str) -> list[str]:

@@ -6,13 +6,13 @@ from django import forms
 
 from councils.amendments.services import EDITABLE, texts_of
 from councils.models import Amendment, Body
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text, reason_text
-from nerima_core.web.forms import RowForm, area, day_box, text_box
+from nerima_core.web.forms import OptimisticLockForm, date_field, textarea_field, textarea_widget
 
 
-class AmendmentForm(RowForm):
+class AmendmentForm(OptimisticLockForm):
     """条例改正の編集: the paper's sections, and both texts, one provision a line."""
 
     ordinance = forms.CharField(
@@ -23,19 +23,19 @@ class AmendmentForm(RowForm):
     )
     dated = forms.CharField(label="日付", required=False, max_length=60)
     sender = forms.CharField(label="報告担当課", required=False, max_length=120)
-    lead = forms.CharField(label="前文", required=False, widget=area(3), validators=[long_text])
-    reason = forms.CharField(label="改正の理由", required=False, widget=area(4), validators=[long_text])
-    content = forms.CharField(label="改正の内容", required=False, widget=area(4), validators=[long_text])
-    effective = text_box("施行期日（印刷する文言）", rows=2, required=False, validators=[long_text])
-    effective_on = day_box("施行日", required=False)
-    old = text_box(
+    lead = forms.CharField(label="前文", required=False, widget=textarea_widget(3), validators=[long_text])
+    reason = forms.CharField(label="改正の理由", required=False, widget=textarea_widget(4), validators=[long_text])
+    content = forms.CharField(label="改正の内容", required=False, widget=textarea_widget(4), validators=[long_text])
+    effective = textarea_field("施行期日（印刷する文言）", rows=2, required=False, validators=[long_text])
+    effective_on = date_field("施行日", required=False)
+    old = textarea_field(
         "現行",
         rows=10,
         required=False,
         validators=[long_text],
         help_text="条・項ごとに改行します。「付 則」も1行にします。",
     )
-    new = forms.CharField(label="改正案", required=False, widget=area(10), validators=[long_text])
+    new = forms.CharField(label="改正案", required=False, widget=textarea_widget(10), validators=[long_text])
     shorten = forms.BooleanField(label="改正のない条・項を「［略］」にする", required=False)
     VALUES = EDITABLE
 
@@ -56,21 +56,23 @@ class CreateAmendmentForm(AmendmentForm):
     field_order = ("body",)
 
 
-class EnactForm(WardForm):
+class EnactForm(ProjectForm):
     """公布."""
 
-    enacted_on = day_box("公布日")
-    effective_on = day_box("施行日")
+    enacted_on = date_field("公布日")
+    effective_on = date_field("施行日")
 
 
 class CorrectEnactmentForm(EnactForm):
     """公布日・施行日の訂正."""
 
-    reason = forms.CharField(label="訂正の理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="訂正の理由", widget=textarea_widget(3), validators=[reason_text])
 
 
-class FileForm(WardForm):
+class FileForm(ProjectForm):
     """個人情報保護委員会への届出."""
 
-    filed_on = day_box("届出日", help_text="個人情報の保護に関する法律第167条")
-    filing_note = forms.CharField(label="届出の注記", required=False, widget=area(3), validators=[reason_text])
+    filed_on = date_field("届出日", help_text="個人情報の保護に関する法律第167条")
+    filing_note = forms.CharField(
+        label="届出の注記", required=False, widget=textarea_widget(3), validators=[reason_text]
+    )

@@ -12,9 +12,9 @@ from django.utils import timezone
 from councils.amendments.comparing import align
 from councils.models import Amendment, AmendmentStage, Body, ComparedProvision
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 
 EDITABLE = (
     "ordinance", "title", "dated", "sender", "lead", "reason", "content", "effective", "effective_on",
@@ -42,7 +42,7 @@ def edit_amendment(
     row: Amendment, *, values: Mapping[str, Any], old: str, new: str, shorten: bool, lock: int, actor: Actor
 ) -> Amendment:
     """条例改正の編集; the 新旧対照表 is made anew. Raises StaleEdit, DomainError, ValidationError."""
-    row = locked(row, actor, "edit_amendment", ["body"])
+    row = lock_and_authorize(row, actor, "edit_amendment", ["body"])
     row.check_lock(lock)
     for name in EDITABLE:
         setattr(row, name, values[name])
@@ -57,7 +57,7 @@ def enact_amendment(row: Amendment, *, enacted_on: date, effective_on: date, act
 
     Raises ValidationError (a day ahead, 施行 before 公布).
     """
-    row = locked(row, actor, "enact_amendment", ["body"])
+    row = lock_and_authorize(row, actor, "enact_amendment", ["body"])
     row.stage = AmendmentStage.ENACTED
     _set_days(row, enacted_on, effective_on)
     return row.store_as(actor, action="enact_amendment")
@@ -66,7 +66,7 @@ def enact_amendment(row: Amendment, *, enacted_on: date, effective_on: date, act
 @transaction.atomic
 def correct_enactment(row: Amendment, *, enacted_on: date, effective_on: date, reason: str, actor: Actor) -> Amendment:
     """公布日・施行日の訂正, with the reason. Raises ReasonRequired, ValidationError."""
-    row = locked(row, actor, "correct_enactment", ["body"])
+    row = lock_and_authorize(row, actor, "correct_enactment", ["body"])
     _set_days(row, enacted_on, effective_on)
     return row.store_as(actor, action="correct_enactment", reason=reason)
 
@@ -74,7 +74,7 @@ def correct_enactment(row: Amendment, *, enacted_on: date, effective_on: date, r
 @transaction.atomic
 def undo_enactment(row: Amendment, *, reason: str, actor: Actor) -> Amendment:
     """It is a draft again, with the 施行日 that it had as one, and without a filing. Raises ReasonRequired."""
-    row = locked(row, actor, "undo_enactment", ["body"])
+    row = lock_and_authorize(row, actor, "undo_enactment", ["body"])
     draft = row.history.filter(stage=AmendmentStage.DRAFT).order_by("-history_id").first() or row
     row.stage, row.effective_on = AmendmentStage.DRAFT, draft.effective_on
     row.enacted_on, row.filed_on, row.filing_note = None, None, ""
@@ -92,7 +92,7 @@ def _set_days(row: Amendment, enacted_on: date, effective_on: date) -> None:
 @transaction.atomic
 def file_amendment(row: Amendment, *, filed_on: date, filing_note: str, actor: Actor) -> Amendment:
     """個人情報保護委員会への届出 (法167条). Raises ValidationError for a day before the 公布 or ahead."""
-    row = locked(row, actor, "file_amendment", ["body"])
+    row = lock_and_authorize(row, actor, "file_amendment", ["body"])
     if filed_on > timezone.localdate():
         raise ValidationError({"filed_on": "届出日は、本日以前の日にしてください。"})
     return row.store_as(actor, action="file_amendment", filed_on=filed_on, filing_note=filing_note)

@@ -6,8 +6,8 @@ from typing import Any
 from councils.amendments.comparing import compared, shortened
 from councils.models import Amendment
 from councils.papers.dates import in_paper_style
-from nerima_core.printing.prose.cleaning import clean
-from nerima_core.printing.prose.setting import pieces
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.typesetting import pieces
 from nerima_core.printing.sheets import Sheet
 
 CODE = "amendment"

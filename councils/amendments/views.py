@@ -10,7 +10,7 @@ from django.views.decorators.http import require_GET
 from councils.amendments import services
 from councils.amendments.forms import AmendmentForm, CorrectEnactmentForm, CreateAmendmentForm, EnactForm, FileForm
 from councils.amendments.sheets import CODE
-from councils.meetings.undone import typed_before
+from councils.meetings.previous_input import typed_before
 from councils.meetings.views.steps import (
     StepView,
 )

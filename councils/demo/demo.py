@@ -13,7 +13,7 @@ from councils.follow_ups.services import create_followup
 from councils.minutes.services.importing import import_minutes, keep_file
 from councils.minutes.services.minutes import publish_minutes, send_minutes, settle_minutes
 from councils.models import Appointment, Body, BodyRule, Member, Minutes, OutcomePhrase, Term
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.demo import field_labels, source_note, write
 from registry.records.demo.demo import DemoWard

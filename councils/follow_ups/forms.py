@@ -5,22 +5,22 @@ from typing import Any
 from django import forms
 
 from councils.models import FollowUp, FollowUpKind, Meeting
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.validators import reason_text
 from nerima_core.organization.models import Department
-from nerima_core.web.forms import RowForm, area, day_box, text_box
+from nerima_core.web.forms import OptimisticLockForm, date_field, textarea_field, textarea_widget
 
 
-class EditFollowUpForm(RowForm):
+class EditFollowUpForm(OptimisticLockForm):
     """要対応事項の編集."""
 
     kind = forms.ChoiceField(label="種類", choices=FollowUpKind)
-    passage = text_box("発言の箇所", required=False, help_text="発言のとおりに入力します。")
-    task = text_box("内容", help_text="回答が必要な事項を入力します。")
+    passage = textarea_field("発言の箇所", required=False, help_text="発言のとおりに入力します。")
+    task = textarea_field("内容", help_text="回答が必要な事項を入力します。")
     department = forms.ModelChoiceField(
         label="所管課", queryset=Department.objects.none(), required=False, empty_label="（未定）"
     )
-    due_on = day_box("期限", required=False)
+    due_on = date_field("期限", required=False)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -48,13 +48,13 @@ class CreateFollowUpForm(EditFollowUpForm):
     lock = None  # type: ignore[assignment]
 
 
-class AnswerForm(RowForm):
+class AnswerForm(OptimisticLockForm):
     """回答."""
 
-    answer = forms.CharField(label="回答", widget=area(6), validators=[reason_text])
+    answer = forms.CharField(label="回答", widget=textarea_widget(6), validators=[reason_text])
 
 
-class ReportForm(WardForm):
+class ReportForm(ProjectForm):
     """審議会への報告."""
 
     meeting = forms.ModelChoiceField(
@@ -67,7 +67,7 @@ class ReportForm(WardForm):
         self.fields["meeting"].queryset = later.select_related("body", "term")
 
 
-class DropForm(WardForm):
+class DropForm(ProjectForm):
     """対応しない."""
 
-    reason = forms.CharField(label="対応不要の理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="対応不要の理由", widget=textarea_widget(3), validators=[reason_text])

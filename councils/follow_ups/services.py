@@ -8,15 +8,15 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.text import Truncator
 
-from councils.letters.drafting import departments_of, with_plain_breaks
+from councils.letters.letter_texts import departments_of, with_plain_breaks
 from councils.meetings import notifications
 from councils.models import CouncilLetter, FollowUp, FollowUpKind, FollowUpStatus, Meeting, Utterance
 from nerima_core.common.validators import MAX_REASON
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 
 _RELATED = ["meeting__body", "department", "utterance"]
 
@@ -59,7 +59,7 @@ def create_followup(meeting: Meeting, *, actor: Actor, **values: object) -> Foll
 @transaction.atomic
 def edit_followup(row: FollowUp, *, lock: int, actor: Actor, **values: Any) -> FollowUp:
     """要対応事項の編集. Raises StaleEdit, DomainError, ValidationError."""
-    row = locked(row, actor, "edit_followup", _RELATED)
+    row = lock_and_authorize(row, actor, "edit_followup", _RELATED)
     row.check_lock(lock)
     _check(row.meeting, row.utterance, values["passage"], values["due_on"])
     is_handed_over = values["department"] != row.department
@@ -72,7 +72,7 @@ def edit_followup(row: FollowUp, *, lock: int, actor: Actor, **values: Any) -> F
 @transaction.atomic
 def answer_followup(row: FollowUp, *, answer: str, lock: int, actor: Actor) -> FollowUp:
     """回答: by the department that owes it, or by the secretariat in its place. Raises StaleEdit, ValidationError."""
-    row = locked(row, actor, "answer_followup", _RELATED)
+    row = lock_and_authorize(row, actor, "answer_followup", _RELATED)
     row.check_lock(lock)
     row.answer, row.answered_on, row.status = answer, timezone.localdate(), FollowUpStatus.ANSWERED
     return row.store_as(actor, action="answer_followup")
@@ -81,7 +81,7 @@ def answer_followup(row: FollowUp, *, answer: str, lock: int, actor: Actor) -> F
 @transaction.atomic
 def undo_followup_answer(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
     """It is asked of its department again. Raises ReasonRequired."""
-    row = locked(row, actor, "undo_followup_answer", _RELATED)
+    row = lock_and_authorize(row, actor, "undo_followup_answer", _RELATED)
     row.answer, row.answered_on, row.status = "", None, FollowUpStatus.OPEN
     row.lock += 1
     row.store_as(actor, action="undo_followup_answer", reason=reason)
@@ -92,7 +92,7 @@ def undo_followup_answer(row: FollowUp, *, reason: str, actor: Actor) -> FollowU
 @transaction.atomic
 def report_followup(row: FollowUp, *, meeting: Meeting, actor: Actor) -> FollowUp:
     """審議会への報告: at a later meeting. Raises ToldTooEarly."""
-    row = locked(row, actor, "report_followup", _RELATED)
+    row = lock_and_authorize(row, actor, "report_followup", _RELATED)
     if meeting.held_on <= row.meeting.held_on:
         raise ToldTooEarly(row)
     return row.store_as(actor, action="report_followup", reported_at=meeting, status=FollowUpStatus.REPORTED)
@@ -101,14 +101,14 @@ def report_followup(row: FollowUp, *, meeting: Meeting, actor: Actor) -> FollowU
 @transaction.atomic
 def drop_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
     """対応しない, with the reason."""
-    row = locked(row, actor, "drop_followup", _RELATED)
+    row = lock_and_authorize(row, actor, "drop_followup", _RELATED)
     return row.store_as(actor, action="drop_followup", reason=reason, drop_reason=reason, status=FollowUpStatus.DROPPED)
 
 
 @transaction.atomic
 def reopen_followup(row: FollowUp, *, reason: str, actor: Actor) -> FollowUp:
     """Undo its report or its 対応不要; one without an answer is asked of its department again."""
-    row = locked(row, actor, "reopen_followup", _RELATED)
+    row = lock_and_authorize(row, actor, "reopen_followup", _RELATED)
     row.reported_at, row.drop_reason = None, ""
     row.status = FollowUpStatus.ANSWERED if row.answer else FollowUpStatus.OPEN
     row.store_as(actor, action="reopen_followup", reason=reason)

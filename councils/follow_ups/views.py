@@ -13,16 +13,16 @@ from django.views.decorators.http import require_GET
 from councils.follow_ups import services
 from councils.follow_ups.forms import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
 from councils.letters.queries import with_conditions
-from councils.meetings.undone import typed_before
+from councils.meetings.previous_input import typed_before
 from councils.meetings.views.steps import (
     MeetingFormView,
 )
 from councils.minutes import confidentiality
 from councils.models import CouncilLetter, FollowUp, FollowUpStatus, Utterance
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of
-from nerima_core.web.columns import Column, Kind, state_column
+from nerima_core.web.columns import Column, ColumnKind, state_column
 from nerima_core.web.filters import KEY, ChipFilter, ParameterFilter, SearchFilter
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.lists import ListView
@@ -64,7 +64,7 @@ class FollowupListView(ListView):
             "所管課",
             lambda row: row.department.full_name if row.department else "（未定）",
             expression=full_name_of("department"),
-            kind=Kind.CHOICE,
+            kind=ColumnKind.CHOICE,
         ),
         Column("期限", "due_on"),
         replace(state_column(expression="status"), export_value=lambda row: _exported(row.get_status_display())),
@@ -116,12 +116,12 @@ class CreateFollowupView(MeetingFormView):
     def utterance(self) -> Utterance | None:
         """`?utterance=` takes the words from what was said."""
         said = Utterance.objects.filter(minutes__meeting=self.object, is_removed=False)
-        return said.filter(pk=row_number(self.request.GET.get("utterance", ""))).first()
+        return said.filter(pk=parse_pk(self.request.GET.get("utterance", ""))).first()
 
     @cached_property
     def opinion(self) -> CouncilLetter | None:
         """`?opinion=` takes the conditions of a 答申書."""
-        key = row_number(self.request.GET.get("opinion", ""))
+        key = parse_pk(self.request.GET.get("opinion", ""))
         if key is None:
             return None
         return with_conditions().filter(pk=key, item__meeting=self.object).first()

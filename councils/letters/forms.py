@@ -5,8 +5,8 @@ from datetime import date
 from django import forms
 
 from councils.keeping import UPLOADS
-from councils.letters import obstacles
-from councils.letters.drafting import SECTIONS
+from councils.letters import blockers
+from councils.letters.letter_texts import SECTIONS
 from councils.models import CouncilLetter
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.dispatches import kinds
@@ -14,7 +14,7 @@ from nerima_core.dispatches.numbers import NUMBER, number_field
 from nerima_core.files.forms import CheckedFileField
 from nerima_core.organization.models import Department
 from nerima_core.organization.municipality import organ_name
-from nerima_core.web.forms import LockedForm, StepForm, day_box, text_box
+from nerima_core.web.forms import StepForm, TwoColumnLockForm, date_field, textarea_field
 
 
 def day_note(letter: CouncilLetter) -> str:
@@ -52,24 +52,26 @@ class DraftForm(StepForm):
         self.needed = self.needed | {"organ"}
 
 
-class LetterForm(LockedForm):
+class LetterForm(TwoColumnLockForm):
     SECTIONS = (
         ("宛名・発信者", ("organ", "addressee", "sender", "has_seal")),
         ("別に作成したPDFの添付", ("upload", "removes_upload")),
     )
 
-    paper_day = day_box("書類の日付")
+    paper_day = date_field("書類の日付")
     title = forms.CharField(label="件名", max_length=300)
-    question = text_box("諮問事項", validators=[long_text])
-    conclusion = text_box("結論", validators=[long_text])
-    conditions = text_box("付された条件", required=False, validators=[long_text])
-    opinion = text_box("付帯意見", required=False, validators=[long_text])
-    reasons = text_box("理由", 6, required=False, validators=[long_text], help_text="空欄の項目は、印刷しません。")
-    dissent = text_box("反対の意見", 2, required=False, validators=[long_text])
-    ground = text_box("諮問の根拠", 2, required=False, validators=[long_text])
+    question = textarea_field("諮問事項", validators=[long_text])
+    conclusion = textarea_field("結論", validators=[long_text])
+    conditions = textarea_field("付された条件", required=False, validators=[long_text])
+    opinion = textarea_field("付帯意見", required=False, validators=[long_text])
+    reasons = textarea_field(
+        "理由", 6, required=False, validators=[long_text], help_text="空欄の項目は、印刷しません。"
+    )
+    dissent = textarea_field("反対の意見", 2, required=False, validators=[long_text])
+    ground = textarea_field("諮問の根拠", 2, required=False, validators=[long_text])
     presenter = forms.CharField(label="担当課", max_length=200, required=False)
-    course = text_box("審議の経過", required=False, validators=[long_text])
-    addressee = text_box("宛名", 2, max_length=250, help_text="敬称は、様式から入ります。")
+    course = textarea_field("審議の経過", required=False, validators=[long_text])
+    addressee = textarea_field("宛名", 2, max_length=250, help_text="敬称は、様式から入ります。")
     sender = forms.CharField(label="発信者", max_length=250)
     has_seal = forms.BooleanField(label="公印を押す", required=False)
 
@@ -93,15 +95,15 @@ class LetterForm(LockedForm):
 
 
 class ConfirmationForm(StepForm):
-    confirmed_on = day_box("会長が確認した日")
+    confirmed_on = date_field("会長が確認した日")
     confirmed_by = forms.CharField(
         label="確認した者", max_length=250, help_text="職務を代理する委員が確認したときは、書き換えます。"
     )
 
     def __init__(self, *, letter: CouncilLetter, **kwargs: object) -> None:
         super().__init__(**kwargs)
-        if obstacles.member_names(letter):
-            self.fields["reason"] = text_box("氏名などを残す理由", validators=[reason_text])
+        if blockers.member_names(letter):
+            self.fields["reason"] = textarea_field("氏名などを残す理由", validators=[reason_text])
 
 
 class IssueForm(StepForm):

@@ -5,19 +5,19 @@ from datetime import date
 
 from django.db.models import Case, QuerySet, Value, When
 
-from councils.letters import drafting, obstacles, queries
-from councils.letters.services import drafts, issues
+from councils.letters import blockers, letter_texts, queries
+from councils.letters.services import drafts, issuance
 from councils.letters.steps import next_url
 from councils.models import CouncilLetter, Distribution, LetterKind, MeetingPaper, MeetingStatus
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
+from nerima_core.dispatches.layout_omissions import sheet_use
 from nerima_core.dispatches.models import COUNCIL, Approval, Dispatch, Status, Way
-from nerima_core.dispatches.omissions import sheet_use
-from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.files.gate.queries import flagged
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import ChangedFact, Fact
-from nerima_core.history.writing import Actor
+from nerima_core.history.fact_snapshots import ChangedFact, Fact
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.municipality import organ_name
 from nerima_core.printing import sheets
@@ -29,7 +29,7 @@ class CouncilLetters(PaperKind):
     label = "諮問書・答申書"
     model = CouncilLetter
     desk = COUNCIL
-    action = issues.ACTION
+    action = issuance.ACTION
     route = "view_councilletter"
     read_action = "view_councilletter"
     print_route = "print_council_letter"
@@ -55,10 +55,10 @@ class CouncilLetters(PaperKind):
         return sheet_use(layout.as_mapping(), row.paper_day, lambda: sheet.values(row))
 
     def facts(self, row: CouncilLetter) -> list[Fact]:
-        return drafting.facts_of(row)
+        return letter_texts.facts_of(row)
 
     def take_facts(self, row: CouncilLetter, on: date, actor: Actor) -> None:
-        drafts.take_facts(row, of_draft(self, row).made_from, actor)
+        drafts.take_facts(row, dispatch_for_draft(self, row).made_from, actor)
 
     def changes_since_issue(self, row: CouncilLetter) -> list[ChangedFact]:
         return [ChangedFact("議題、審議の結果または諮問番号")] if self.marks([row.pk]) else []
@@ -75,10 +75,10 @@ class CouncilLetters(PaperKind):
 
     def require_ready(self, row: CouncilLetter, options: Options, on: date, actor: Actor) -> None:
         rules.require(actor, self.action, row)
-        issues.require_ready(row)
+        issuance.require_ready(row)
 
     def cautions(self, row: CouncilLetter) -> Iterator[str]:
-        if names := obstacles.member_names(row):
+        if names := blockers.member_names(row):
             yield names
         if not row.document_number:
             yield "文書番号は、未入力です。決裁すると、番号なしで発出されます。"
@@ -97,7 +97,7 @@ class CouncilLetters(PaperKind):
         return drafts.draft_correction(row, sentence, on, actor)
 
     def follow_cancellation(self, dispatch: Dispatch, on: date, actor: Actor) -> None:
-        issues.pass_on(self.get(dispatch.row), "は、取り消されました。", on, actor)
+        issuance.pass_on(self.get(dispatch.row), "は、取り消されました。", on, actor)
 
     def held_back(self) -> QuerySet[CouncilLetter]:
         """A 諮問書 goes with its meeting's packet, while that is still to be sent."""

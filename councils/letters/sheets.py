@@ -7,7 +7,7 @@ from django.db.models import Q
 from django.urls import reverse
 
 from councils.agenda.agenda import fullwidth
-from councils.letters.drafting import SECTIONS
+from councils.letters.letter_texts import SECTIONS
 from councils.letters.queries import DECISIONS
 from councils.models import CouncilLetter, LetterKind
 from nerima_core.common.wareki import format_date
@@ -16,8 +16,8 @@ from nerima_core.files.gate.services import outgoing_content
 from nerima_core.files.services import content_of
 from nerima_core.printing import output
 from nerima_core.printing.letterhead import NO_SEAL, SEAL
-from nerima_core.printing.prose.cleaning import clean
-from nerima_core.printing.prose.setting import pieces
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.typesetting import pieces
 from nerima_core.printing.sheets import Issued, Layout, Sheet, Values, register
 
 _PLACES = {"addressee": "宛名", "title": "件名", "consultation": "諮問番号", "citation": "諮問書の日付と文書番号"}

@@ -4,18 +4,18 @@ from dataclasses import replace
 
 from django.urls import reverse
 
-from councils.letters import drafting, obstacles, queries
+from councils.letters import blockers, letter_texts, queries
 from councils.meetings.sections import PREPARATION, RESULTS
 from councils.models import CouncilLetter
 from nerima_core.common.publication import pending_note
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Status
-from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.dispatches.services.approvals import ApprovalState
 from nerima_core.dispatches.steps import UNDER_WAY, paper_step
 from nerima_core.files.gate.queries import flagged
-from nerima_core.history.facts import REFRESH, summary
-from nerima_core.web.steps import Button, Link, Step, current
+from nerima_core.history.fact_snapshots import REFRESH, summary
+from nerima_core.web.steps import Button, Step, StepLink, current_step
 
 
 def letter_steps(letter: CouncilLetter, *, with_publication: bool = True) -> list[Step]:
@@ -37,14 +37,14 @@ def next_url(letter: CouncilLetter) -> str:
     steps = letter_steps(letter)
     if not steps or steps[0].is_open:
         return str(letter.get_absolute_url())  # it says what is wrong
-    step = current(steps)
+    step = current_step(steps)
     if step is None or step.button is None:
         return meeting_url(letter)
     return step.button.url
 
 
 def meeting_url(letter: CouncilLetter) -> str:
-    item = drafting.source_item(letter) or letter.item
+    item = letter_texts.source_item(letter) or letter.item
     return reverse(RESULTS if letter.is_opinion else PREPARATION, args=[item.meeting_id])
 
 
@@ -60,17 +60,17 @@ def _writing(letter: CouncilLetter) -> Step:
         if not queries.items_of(letter.consultation).exists():
             label = f"{letter.get_kind_display()}の取消し"
             button = Button(label, reverse("cancel_dispatch", args=[letter.dispatch_key]))
-            return Step("諮問の取下げの確認", note=obstacles.OFF_THE_AGENDA, button=button)
+            return Step("諮問の取下げの確認", note=blockers.OFF_THE_AGENDA, button=button)
         button = Button("訂正の書類を作成", reverse("correct_dispatch", args=[letter.dispatch_key]), post=True)
-        if obstacles.missing_source(letter):
+        if blockers.missing_source(letter):
             button = Button("会議の結果を確認", letter.item.meeting.get_absolute_url())
-        return Step(f"{letter.get_kind_display()}の訂正", note=obstacles.OUTDATED, button=button)
-    if obstacle := obstacles.missing_source(letter):
+        return Step(f"{letter.get_kind_display()}の訂正", note=blockers.OUTDATED, button=button)
+    if obstacle := blockers.missing_source(letter):
         button = Button("会議を表示", letter.item.meeting.get_absolute_url())
         return replace(step, note=f"{obstacle}不要になった下書きは、取りやめます。", button=button)
-    if changes := Standing.of(kinds.get(letter.PAPER_KIND), letter).changes:
+    if changes := ApprovalState.of(kinds.get(letter.PAPER_KIND), letter).changes:
         return replace(step, note=f"{summary(changes)}「{REFRESH}」を押してください。")
-    if obstacle := obstacles.unfinished_text(letter):
+    if obstacle := blockers.unfinished_text(letter):
         return replace(step, note=obstacle, button=_way_to_finish(letter))
     for upload in flagged([letter.upload]):
         if upload.inspection.is_held:
@@ -80,8 +80,8 @@ def _writing(letter: CouncilLetter) -> Step:
 
 
 def _way_to_finish(letter: CouncilLetter) -> Button:
-    if obstacles.needs_ground(letter):
-        item = drafting.source_item(letter) or letter.item
+    if blockers.needs_ground(letter):
+        item = letter_texts.source_item(letter) or letter.item
         return Button("根拠を選択", reverse("choose_ground", args=[item.pk]))
     return Button("未記入の箇所を入力", _url("edit_council_letter", letter))
 
@@ -112,7 +112,7 @@ def _issue(letter: CouncilLetter, *, is_next: bool) -> Step:
         else "発出すると、閉会前の会議の資料に入ります。"
     )
     step = replace(step, note=note, button=Button(f"{name}を発出", url))
-    standing = Standing.of(kinds.get(letter.PAPER_KIND), letter)
+    standing = ApprovalState.of(kinds.get(letter.PAPER_KIND), letter)
     if standing.may_submit and not standing.may_record:
         return replace(step, button=Button("決裁依頼", url, only_asks=True))
     return step
@@ -125,10 +125,10 @@ def _publication(letter: CouncilLetter) -> Step:
     if publication and queries.published().filter(pk=letter.pk).exists():
         note = f"{format_date(publication.published_on)}公開{pending_note('public_opinion', publication.key)}"
         return replace(step, done=True, note=note)
-    if obstacle := obstacles.to_publication(letter):
+    if obstacle := blockers.to_publication(letter):
         is_closed = queries.closed_items().filter(consultation=letter.consultation).exists()
         return replace(step, unneeded=is_closed, note=obstacle)
     step = replace(step, button=Button("確認して公開", _url("publish_opinion", letter)))
     if publication and publication.withheld_reason:
         return replace(step, optional=True, note=f"公開しない理由：{publication.withheld_reason}")
-    return replace(step, note="会議要録と並べて公開します。", links=[Link("公開しない", withhold)])
+    return replace(step, note="会議要録と並べて公開します。", links=[StepLink("公開しない", withhold)])

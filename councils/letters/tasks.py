@@ -5,8 +5,8 @@ from django.db.models.functions import Coalesce, Greatest
 from django.urls import reverse
 
 from councils.letters import queries as letters
-from councils.letters.obstacles import OFF_THE_AGENDA
-from councils.letters.obstacles import OUTDATED as LETTER_OUTDATED
+from councils.letters.blockers import OFF_THE_AGENDA
+from councils.letters.blockers import OUTDATED as LETTER_OUTDATED
 from councils.meetings.tasks import Secretariats
 from councils.models import (
     AgendaItem,
@@ -17,7 +17,7 @@ from councils.models import (
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.models import Status as DispatchStatus
 from nerima_core.web.tasks import Task, register
-from nerima_core.web.tasks.arrivals import last_of, last_written
+from nerima_core.web.tasks.start_dates import last_of, last_written
 
 
 @register

@@ -9,26 +9,26 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_GET
 
-from councils.letters import drafting, forms, obstacles, queries
-from councils.letters.services import drafts, issues, publication
+from councils.letters import blockers, forms, letter_texts, queries
+from councils.letters.services import drafts, issuance, publication
 from councils.letters.steps import letter_steps, meeting_url, next_url
 from councils.meetings.views.steps import MeetingFormView, MeetingPartMixin
 from councils.models import AgendaItem, CouncilLetter, FollowUpKind, LetterKind, OpinionPublication
 from nerima_core.common.publication import pending_note
-from nerima_core.common.repeated_reads import shares_reads
-from nerima_core.common.views import go_to
+from nerima_core.common.request_cache import with_request_cache
+from nerima_core.common.views import htmx_redirect
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import SUBMITTED
 from nerima_core.dispatches.numbers import NUMBER
-from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.dispatches.services.approvals import ApprovalState
 from nerima_core.dispatches.views.mixins import IssueMixin
 from nerima_core.files.gate.queries import flagged
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.printing import sheets
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.error_handling import refuse_output
 from nerima_core.web.forms import ReasonForm
-from nerima_core.web.refusals import refuse_output
+from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.sheets import sheet_html, sheet_pdf
 from nerima_core.web.word import sheet_word
 
@@ -37,7 +37,7 @@ _ACTIONS = ["edit_council_letter", "drop_council_letter", "undo_opinion_confirma
 
 
 @require_GET
-@shares_reads
+@with_request_cache
 def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
     letter = rules.find(_LETTERS.with_dispatch(), request.user, "view_councilletter", pk=pk)
     context: dict[str, object] = {
@@ -50,9 +50,9 @@ def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
         "may": rules.allowed(request.user, _ACTIONS, letter),
         "flagged_files": flagged([letter.upload]),
     }
-    if rules.may(request.user, issues.ACTION):
+    if rules.may(request.user, issuance.ACTION):
         context["steps"] = letter_steps(letter)
-        context["member_names"] = obstacles.member_names(letter)
+        context["member_names"] = blockers.member_names(letter)
         if queries.with_conditions().filter(pk=pk).exists():
             follow_ups = letter.item.follow_ups.all()
             is_noted = any(row.kind == FollowUpKind.CONDITION for row in follow_ups)
@@ -70,12 +70,12 @@ def print_council_letter(request: SignedInRequest, pk: int) -> HttpResponse:
 def export_council_letter(request: SignedInRequest, pk: int) -> HttpResponse:
     letter = rules.find(_LETTERS, request.user, "export_council_letter", pk=pk)
     if letter.upload is not None:
-        return go_to(request, "print_council_letter", pk=pk)
+        return htmx_redirect(request, "print_council_letter", pk=pk)
     return _refusal(request, letter) or sheet_word(letter.sheet_code, letter, str(letter))
 
 
 def _refusal(request: SignedInRequest, letter: CouncilLetter) -> HttpResponse | None:
-    changes = Standing.of(kinds.get(letter.PAPER_KIND), letter).changes
+    changes = ApprovalState.of(kinds.get(letter.PAPER_KIND), letter).changes
     return refuse_output(request, changes, letter.get_absolute_url())
 
 
@@ -90,10 +90,10 @@ class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
 
     @cached_property
     def warning(self) -> str:
-        return obstacles.to_drafting(self.object, self.kind)
+        return blockers.to_drafting(self.object, self.kind)
 
     def form_options(self) -> dict[str, object]:
-        return {"kind": self.kind, "organ": drafting.proposed_organ(self.object), "day": self.today}
+        return {"kind": self.kind, "organ": letter_texts.proposed_organ(self.object), "day": self.today}
 
     def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
         """One press on the meeting's page takes the 実施機関 that the agenda gives."""
@@ -108,9 +108,9 @@ class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
         )
 
     def get_next_url(self, result: CouncilLetter) -> str:
-        if obstacles.needs_ground(result) and result.upload_id is None:
+        if blockers.needs_ground(result) and result.upload_id is None:
             return reverse("choose_ground", args=[self.object.pk])
-        if result.is_opinion and result.upload_id is None and not obstacles.unfinished_text(result):
+        if result.is_opinion and result.upload_id is None and not blockers.unfinished_text(result):
             return next_url(result)
         return reverse("edit_council_letter", args=[result.pk])
 
@@ -145,7 +145,7 @@ class LetterPreviewView(LetterFormView):
             "fragment": sheet_html(letter.sheet_code, letter),
             "flagged_files": flagged([letter.upload]),
             "may": rules.allowed(self.user, _ACTIONS, letter),
-            "member_names": obstacles.member_names(letter),
+            "member_names": blockers.member_names(letter),
         }
 
 
@@ -177,7 +177,7 @@ class ConfirmOpinionView(LetterPreviewView):
         return f"下書きをPDFまたはWordで会長に示し、確認を受けた後に記録します。{forms.day_note(self.object)}"
 
     def get_initial(self) -> dict[str, str]:
-        return {"confirmed_by": drafting.chair_of(self.object.consultation.body, self.today)}
+        return {"confirmed_by": letter_texts.chair_of(self.object.consultation.body, self.today)}
 
 
 class UndoConfirmationView(LetterFormView):
@@ -191,7 +191,7 @@ class IssueLetterView(IssueMixin, LetterPreviewView):
     paper_kind = CouncilLetter.PAPER_KIND
     template_name = "councils/issue_letter.html"
     form_class = forms.IssueForm
-    service = issues.issue_council_letter
+    service = issuance.issue_council_letter
     heading = "{object}の発出"
     submit_label = "発出"
     success_message = "{object}を発出しました。"
@@ -227,7 +227,7 @@ class PublishOpinionView(LetterPreviewView):
 
     @cached_property
     def warning(self) -> str:
-        return obstacles.to_publication(self.object)
+        return blockers.to_publication(self.object)
 
     def get_success_message(self, result: OpinionPublication) -> str:
         return f"答申書を公開しました{pending_note('public_opinion', result.key)}。"

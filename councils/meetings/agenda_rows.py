@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from councils.agenda.agenda import Line, Part
-from councils.agenda.points import may_consult
+from councils.agenda.consultation_points import may_consult
 from councils.agenda.services.agenda import fits
-from councils.meetings.letter_cells import LetterCell
+from councils.meetings.letter_status import LetterCell
 from councils.models import MeetingAttachment, MeetingPaper
 from councils.papers.readiness import unfinished_papers
 from nerima_core.files.gate.queries import FlaggedFile

@@ -16,7 +16,7 @@ from councils.models import BlockKind, BodyKind, Meeting
 from councils.papers.readiness import UNDER_WAY
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.tasks.arrivals import first_written, local_day
+from nerima_core.web.tasks.start_dates import first_written, local_day
 from registry.records.models import Proposal
 from registry.records.states import Status
 

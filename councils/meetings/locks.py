@@ -1,8 +1,8 @@
 """The meeting's lock, under which its agenda, papers and attendance are written."""
 
 from councils.models import Meeting, Minutes
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 
 
 def lock_meeting(meeting: Meeting) -> Meeting:
@@ -12,9 +12,9 @@ def lock_meeting(meeting: Meeting) -> Meeting:
 
 def locked_meeting(meeting: Meeting, actor: Actor, action: str) -> Meeting:
     """`lock_meeting`, for an `action` that `actor` may take on it. Raises NotPermitted."""
-    return locked(meeting, actor, action, ["body", "term"])
+    return lock_and_authorize(meeting, actor, action, ["body", "term"])
 
 
 def locked_minutes(minutes: Minutes, actor: Actor, action: str) -> Minutes:
     """The same for a meeting's minutes."""
-    return locked(minutes, actor, action, ["meeting__body", "meeting__term"])
+    return lock_and_authorize(minutes, actor, action, ["meeting__body", "meeting__term"])

@@ -8,7 +8,7 @@ from django.utils import timezone
 from councils.agenda.presenters import departments_among, presenters_by_item, presenters_of
 from councils.models import AgendaItem, FollowUp, Meeting, Minutes, Outcome
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import Actor, SystemActor
+from nerima_core.history.write_context import Actor, SystemActor
 from nerima_core.notices.mail_text import about, mailable, with_note
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import tell

@@ -16,18 +16,18 @@ from councils.meetings.sheets import CODE as NOTICE_SHEET
 from councils.meetings.sheets import notice_values, undated
 from councils.minutes import editions
 from councils.minutes import sheets as minutes_sheet
-from councils.minutes.cautions import cautions_of
 from councils.minutes.changes import minutes_changes
 from councils.minutes.closed_item_leaks import require_no_closed_title
+from councils.minutes.publication_warnings import cautions_of
 from councils.minutes.services import minutes as minutes_services
 from councils.models import Appointment, Convocation, Meeting, MeetingStatus, Minutes, Utterance
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind
+from nerima_core.dispatches.layout_omissions import sheet_use
 from nerima_core.dispatches.models import COUNCIL, HAS_LAPSED, Approval, Dispatch, Status, Way
-from nerima_core.dispatches.omissions import sheet_use
-from nerima_core.dispatches.services.rows import of_draft, save
-from nerima_core.history.facts import ChangedFact, Fact
-from nerima_core.history.writing import Actor
+from nerima_core.dispatches.services.locks import dispatch_for_draft, save
+from nerima_core.history.fact_snapshots import ChangedFact, Fact
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.municipality import organ_name, signature
 from nerima_core.printing import sheets
@@ -97,7 +97,7 @@ class Convocations(PaperKind):
 
     def take_facts(self, row: Meeting, on: date, actor: Actor) -> None:
         refresh_agenda(row, actor=actor)
-        dispatch = of_draft(self, row)
+        dispatch = dispatch_for_draft(self, row)
         if dispatch.made_from and dispatch.options.get("issuer") == dispatch.made_from["issuer"][1]:
             dispatch.options["issuer"] = signature(None, on)
             save(dispatch, actor, "refresh_dispatch")

@@ -7,7 +7,7 @@ from django.utils import timezone
 from councils.agenda.numbering import rule_of
 from councils.meetings.errors import NoBodyRule
 from councils.models import Attendance, Meeting, MeetingStatus, Quorum
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 
 NO_RULE = "開催日に審議体の定めがありません"
 
@@ -29,7 +29,7 @@ def quorum_needed(meeting: Meeting) -> int | None:
     return needed_of(rule_of(meeting.body, meeting.held_on).quorum, meeting.attendances.seated().count())
 
 
-@read_once
+@request_cached
 def quorum_shown(meeting: Meeting) -> tuple[int | None, str]:
     """定足数 for a page: the number, and the words for it; also where no rule is in force (any more) on the day."""
     members = meeting.attendances.seated().count()
@@ -81,7 +81,7 @@ def counts_since(meeting: Meeting, since: time | None) -> set[int]:
     return {members_present(meeting, since), *later}
 
 
-@read_once
+@request_cached
 def _attendances(meeting: Meeting) -> list[Attendance]:
     return list(meeting.attendances.filter(came=True).prefetch_related("presences"))
 

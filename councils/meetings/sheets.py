@@ -14,7 +14,7 @@ from councils.agenda.agenda import read
 from councils.models import AgendaItem, BlockKind, Convocation, Meeting
 from nerima_core.common.wareki import format_date
 from nerima_core.common.wareki.eras import WIDE_DIGITS
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.files.models import StoredFile
 from nerima_core.organization.municipality import signature
 from nerima_core.printing.letterhead import NO_SEAL, SEAL, letterhead
@@ -146,7 +146,7 @@ def register_convocation() -> None:
             part_labels={"notes": "記書きの見出し"},
         )
     )
-    issued.register_stored(CODE, file=_sent)
+    issued_pdfs.register_stored(CODE, file=_sent)
 
 
 def _sent(meeting: Meeting) -> StoredFile | None:

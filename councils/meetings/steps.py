@@ -8,18 +8,18 @@ from functools import cached_property
 from django.urls import reverse
 
 from councils.agenda.agenda import Part
-from councils.meetings.cards import Card, stages
-from councils.meetings.notices import agenda_difference
+from councils.meetings.convocation_changes import agenda_difference
 from councils.meetings.quorum import members_present
 from councils.meetings.services import convening
 from councils.meetings.services.meetings import can_open_on
+from councils.meetings.summary_cards import Card, stages
 from councils.minutes import editions
 from councils.minutes.services.minutes import PAPER_KIND as MINUTES_KIND
 from councils.minutes.services.minutes import lacks_ward_side, needs_reason, publication_refusal
 from councils.models import Answer, Convocation, Distribution, Meeting, MeetingStatus, Minutes, MinutesStatus
 from councils.models.votes import NO_DECISION
 from councils.papers import distributing
-from councils.papers.packet_contents import OUTDATED, is_outdated
+from councils.papers.packet_digest import OUTDATED, is_outdated
 from councils.papers.readiness import distribution_obstacles, outdated_contents
 from nerima_core.common.municipality import localize
 from nerima_core.common.publication import pending_note
@@ -31,8 +31,8 @@ from nerima_core.notices.models import JobState
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.printing.letterhead import unset_contact
-from nerima_core.web.obstacles import Obstacle
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.web.blockers import Blocker
+from nerima_core.web.steps import Button, Step, StepLink
 
 ACTIONS = [
     "edit_meeting", "convene_meeting", "add_meeting_paper", "number_file_papers", "distribute_papers",
@@ -67,7 +67,7 @@ class MeetingSteps:
         return notice
 
     @cached_property
-    def outdated(self) -> list[Obstacle]:
+    def outdated(self) -> list[Blocker]:
         """What differs from the present facts, the agenda first."""
         return outdated_contents(self.meeting, self.parts)
 
@@ -108,7 +108,7 @@ class MeetingSteps:
     def _notice_draft(self) -> Card:
         meeting = self.meeting
         url = self._url("convene_meeting")
-        links = [Link("下書きを確認・編集", url)] if "convene_meeting" in self.may else []
+        links = [StepLink("下書きを確認・編集", url)] if "convene_meeting" in self.may else []
         if any(obstacle.action == "refresh_agenda" for obstacle in self.outdated):
             return self._notice_at("作成", Step(_NOTICE, note="次第に最新の内容を反映した後に発出できます。"))
         if not self.lines:
@@ -146,7 +146,7 @@ class MeetingSteps:
         notice = self.notice
         links = []
         if notice and notice.file_id:
-            links.append(Link("開催通知のPDF", reverse("download_file", args=[notice.file_id])))
+            links.append(StepLink("開催通知のPDF", reverse("download_file", args=[notice.file_id])))
         if notice and notice.is_outdated and not self.has_opened:
             button = self._button("convene_meeting", "開催通知を再発出")
             return Step(title, note="発出後に日時または場所が変更されました。", links=links, button=button)
@@ -171,16 +171,18 @@ class MeetingSteps:
         """The last whole packet that was made."""
         return next((made for made in self.distributions if made.paper is None), None)
 
-    def _later_papers(self, packet: Distribution) -> list[Link]:
+    def _later_papers(self, packet: Distribution) -> list[StepLink]:
         """Return the papers that were handed out after the packet, which may replace some of its pages."""
         links = []
         for made in reversed(self.distributions):
             if made.paper and made.pk > packet.pk:
-                links.append(Link(f"後から配布した{made.paper.label}", reverse("download_file", args=[made.file_id])))
+                links.append(
+                    StepLink(f"後から配布した{made.paper.label}", reverse("download_file", args=[made.file_id]))
+                )
         return links
 
     @cached_property
-    def packet_obstacles(self) -> list[Obstacle]:
+    def packet_obstacles(self) -> list[Blocker]:
         return [*self.outdated, *distribution_obstacles(self.meeting, self.parts)]
 
     def packet_card(self) -> Card:
@@ -190,10 +192,10 @@ class MeetingSteps:
         pdf = reverse("download_file", args=[made.file_id])
         if self.outdated or is_outdated(made):
             card = self._packet_to_make("資料一式を再作成", "")
-            links = [Link("変更前のPDF", pdf), *self._later_papers(made)]
+            links = [StepLink("変更前のPDF", pdf), *self._later_papers(made)]
             step = replace(card.step, note=OUTDATED + card.step.note, links=links)
             return replace(card, step=step)
-        step = Step(_PACKET, links=[Link(f"資料一式のPDF（{made.pages}ページ）", pdf), *self._later_papers(made)])
+        step = Step(_PACKET, links=[StepLink(f"資料一式のPDF（{made.pages}ページ）", pdf), *self._later_papers(made)])
         if made.distributed_on:
             step = replace(step, done=True, note=f"{format_date(made.distributed_on)}送付")
             return Card(step, stages(_PACKET_STAGES, ""))
@@ -206,7 +208,7 @@ class MeetingSteps:
         settling = stages(_PACKET_STAGES, "確定")
         if not self.lines:
             return Card(Step(_PACKET, note="議題を追加すると、資料が入ります。"), gathering)
-        step = Step(_PACKET, optional=self.has_opened, links=[Link("現在の内容を確認", self._url("print_packet"))])
+        step = Step(_PACKET, optional=self.has_opened, links=[StepLink("現在の内容を確認", self._url("print_packet"))])
         job = distributing.latest_job(self.meeting)
         if job is not None and job.is_unfinished:
             return Card(Step(_PACKET, note="作成中です。完了すると、ここにPDFを表示します。"), settling, "making")
@@ -220,7 +222,7 @@ class MeetingSteps:
             return Card(replace(step, note=f"作成できませんでした。{job.message}", button=button), settling, "retry")
         return Card(replace(step, note=explanation, button=button), settling)
 
-    def _remedy(self, obstacle: Obstacle) -> Button | None:
+    def _remedy(self, obstacle: Blocker) -> Button | None:
         if obstacle.action == "number_file_papers":
             return self._button("number_file_papers", "資料番号を付番", post=True)
         if obstacle.url == self._url("view_agenda"):
@@ -253,7 +255,7 @@ class MeetingSteps:
 
     def _replies(self) -> Step:
         title, meeting, page = "書面の回答の記録・開会", self.meeting, self._url("meeting_attendance")
-        count, links = members_present(meeting, None), [Link("書面の回答", page)]
+        count, links = members_present(meeting, None), [StepLink("書面の回答", page)]
         note = f"期限内の回答{count}人"
         if self.has_opened and (count or self.is_closed):
             return Step(title, done=True, note=note, links=links)
@@ -288,12 +290,12 @@ class MeetingSteps:
             page = minutes.get_absolute_url()
             links = [link for link in links if link.label != "会議要録を表示"]  # a wait for 決裁 has such a link too
             if step.button is None or step.button.url != page:
-                links.append(Link("会議要録を表示", page))
+                links.append(StepLink("会議要録を表示", page))
         elif minutes is not None:
             step = replace(step, note="作成中です。確定後に閲覧できます。")
         if minutes is not None and minutes.is_being_corrected and self.meeting.is_public and present != "公開":
             step = replace(step, note=_BEING_CORRECTED)
-            links.append(Link("公表ページ", reverse("public_minutes", args=[self.meeting.token])))
+            links.append(StepLink("公表ページ", reverse("public_minutes", args=[self.meeting.token])))
         return Card(replace(step, title="会議要録", links=links), stages(labels, present))
 
     def _writing(self) -> Step:
@@ -326,7 +328,7 @@ class MeetingSteps:
 
     def _publication(self) -> Step:
         title, minutes = "会議要録の公開", self.minutes
-        link = Link("公表ページ", reverse("public_minutes", args=[self.meeting.token]))
+        link = StepLink("公表ページ", reverse("public_minutes", args=[self.meeting.token]))
         if minutes is not None and minutes.published_on and not minutes.is_being_corrected:
             pending = pending_note("public_minutes", self.meeting.token)
             return Step(title, done=True, note=f"{format_date(minutes.published_on)}公開{pending}", links=[link])

@@ -12,9 +12,9 @@ from django.urls import reverse
 from councils.agenda.changes import agenda_changes
 from councils.letters import queries as letters
 from councils.meetings import deadlines
+from councils.meetings.convocation_changes import agenda_difference
 from councils.meetings.deadlines import AgendaDeadline
 from councils.meetings.discrepancies import discrepancies
-from councils.meetings.notices import agenda_difference
 from councils.meetings.services.convening import PAPER_KIND as NOTICE_KIND
 from councils.models import (
     Attendance,
@@ -25,8 +25,8 @@ from councils.models import (
     MeetingStatus,
     Outcome,
 )
-from councils.papers.counts import items_without_paper
-from councils.papers.packet_contents import OUTDATED, is_outdated
+from councils.papers.missing_papers import items_without_paper
+from councils.papers.packet_digest import OUTDATED, is_outdated
 from nerima_core.common.countdown import Countdown
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.models import Status as DispatchStatus
@@ -34,7 +34,7 @@ from nerima_core.history.models import TrackedModel
 from nerima_core.organization.models import Assignment, Role
 from nerima_core.organization.models.users import in_service
 from nerima_core.web.tasks import Calendar, Due, Task, TaskSource, register
-from nerima_core.web.tasks.arrivals import last_of, last_written, local_day
+from nerima_core.web.tasks.start_dates import last_of, last_written, local_day
 
 if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations

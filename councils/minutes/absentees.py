@@ -3,10 +3,10 @@
 from collections.abc import Iterable
 
 from councils.meetings.services.attendance import office_holders
+from councils.minutes.attendee_suggestions import titles_in
 from councils.minutes.drafting import ward_side_of
-from councils.minutes.importing.shapes import NOBODY, Name
+from councils.minutes.importing.datatypes import NOBODY, Name
 from councils.minutes.importing.speakers import Speakers
-from councils.minutes.offers import titles_in
 from councils.models import Meeting, Minutes, Office, Utterance
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from councils.minutes.offers import explainers_of, titles_in
+from councils.minutes.attendee_suggestions import explainers_of, titles_in
 from councils.models import AgendaItem, Minutes, Utterance
 
 

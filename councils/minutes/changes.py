@@ -6,10 +6,10 @@ from django.db.models import F, OuterRef, Q, Subquery
 
 from councils.meetings.discrepancies import changed_since_minutes
 from councils.minutes.drafting import EXPLANATION_LINE, headings_of
-from councils.minutes.results import invented_lines, is_outdated
+from councils.minutes.legacy_lines import invented_lines, is_outdated
 from councils.models import AgendaItem, Minutes, MinutesStatus
 from councils.models.minutes import LineKind
-from nerima_core.history.facts import ChangedFact
+from nerima_core.history.fact_snapshots import ChangedFact
 
 _TYPING = ("edit_minutes", "abandon_minutes_correction")
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from django.db.models import Exists, OuterRef
 
-from councils.minutes.arrangement import agenda_lines, arranged
+from councils.minutes.ordering import agenda_lines, arranged
 from councils.models import AgendaItem, Method, Minutes, MinutesStatus, Outcome
 from councils.models.minutes import HEADINGS
 from nerima_core.common.text import name_key

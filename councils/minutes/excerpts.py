@@ -5,7 +5,7 @@ from django.utils.safestring import SafeString
 
 from councils.minutes import confidentiality
 from councils.minutes import sheets as minutes_sheet
-from councils.minutes.arrangement import arranged
+from councils.minutes.ordering import arranged
 from councils.models import Minutes
 from nerima_core.organization.models import User
 from nerima_core.printing import sheets

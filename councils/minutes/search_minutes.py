@@ -11,7 +11,7 @@ from councils.minutes import confidentiality, editions
 from councils.minutes.sheets import public_said
 from councils.models import AgendaItem, Meeting, Minutes, MinutesStatus, Utterance
 from councils.models.minutes import LineKind
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.search.documents import Document, DocumentKind, Line, Presented, Shown, register, register_public

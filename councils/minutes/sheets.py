@@ -10,14 +10,14 @@ from django.utils.safestring import SafeString
 
 from councils.agenda import sheets as agenda
 from councils.minutes import editions
-from councils.minutes.arrangement import arranged
 from councils.minutes.attendees import ward_side_without
 from councils.minutes.changes import following_headings
 from councils.minutes.drafting import ABSENT
+from councils.minutes.ordering import arranged
 from councils.models import AgendaItem, Minutes, Utterance
 from councils.models.minutes import HEADINGS
 from nerima_core.common.wareki import format_date
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.printing.sheets import Sheet, register
 
 CODE = "minutes"
@@ -181,4 +181,4 @@ def register_minutes() -> None:
             label=str,
         )
     )
-    issued.register(CODE, issued_on=lambda minutes: minutes.settled_on, numbers_unkept=True)
+    issued_pdfs.register(CODE, issued_on=lambda minutes: minutes.settled_on, numbers_unkept=True)

@@ -23,7 +23,7 @@ from nerima_core.dispatches.models import Status as DispatchStatus
 from nerima_core.history.models import TrackedModel
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Priority, Task, TaskSource, register
-from nerima_core.web.tasks.arrivals import first_of
+from nerima_core.web.tasks.start_dates import first_of
 
 # What comes next for the minutes in each state, as verb, button and detail; "": they were not begun.
 _NEXT = {

@@ -9,9 +9,9 @@ from itertools import takewhile
 from councils.agenda.agenda import Line
 from councils.minutes.absentees import speakers_of
 from councils.minutes.importing.agenda import item_named
-from councils.minutes.importing.roles import Line as TextLine
-from councils.minutes.importing.roles import Role
-from councils.minutes.importing.shapes import Doubt, Item, Said
+from councils.minutes.importing.datatypes import ImportIssue, ParsedAgendaItem, ParsedUtterance
+from councils.minutes.importing.line_roles import LineRole
+from councils.minutes.importing.line_roles import MinutesLine as TextLine
 from councils.minutes.importing.source import source_of, split_lines
 from councils.minutes.importing.speakers import MEMBER_ROLES
 from councils.minutes.importing.speech import MEMBER_NAMED, UNLISTED, UNLISTED_TITLE, SpeechReader
@@ -57,9 +57,9 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
     reader = SpeechReader(read, 0, items, speakers, doubts, is_transcript=True)
     for at in range(len(read)):
         reader.read(at)
-    headings = {line.number: line.text for line in read if line.role in (Role.ITEM, Role.HEADING)}
-    titles = {line.number: item_named(line.text, items, exactly=True) for line in read if line.role == Role.ITEM}
-    said = read_utterances([line for line in read if line.role != Role.SUMMARY], titles, speakers, doubts)
+    headings = {line.number: line.text for line in read if line.role in (LineRole.ITEM, LineRole.HEADING)}
+    titles = {line.number: item_named(line.text, items, exactly=True) for line in read if line.role == LineRole.ITEM}
+    said = read_utterances([line for line in read if line.role != LineRole.SUMMARY], titles, speakers, doubts)
     doubts = [doubt for doubt in doubts if doubt.line not in headings]
     placed = {number for one in said for number in range(one.line, one.last_line + 1)} | headings.keys()
     if lost := [line for line in source.lines if line[0] not in placed]:
@@ -92,19 +92,21 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
 
 def _closing_line(lines: Sequence[TextLine]) -> float:
     """Return the number of the last heading if that is 閉会, after which nothing belongs to an item."""
-    headings = [line for line in lines if line.role in (Role.ITEM, Role.HEADING)]
-    if headings and headings[-1].role == Role.HEADING and "閉会" in headings[-1].text:
+    headings = [line for line in lines if line.role in (LineRole.ITEM, LineRole.HEADING)]
+    if headings and headings[-1].role == LineRole.HEADING and "閉会" in headings[-1].text:
         return headings[-1].number
     return math.inf
 
 
-def _as_read(place: int, line: Line) -> Item:
+def _as_read(place: int, line: Line) -> ParsedAgendaItem:
     consultation = line.item.consultation
     papers = [(paper.number, paper.branch) for paper in line.papers]
-    return Item(0, place, line.item.title, line.item.presenter, consultation.number if consultation else None, papers)
+    return ParsedAgendaItem(
+        0, place, line.item.title, line.item.presenter, consultation.number if consultation else None, papers
+    )
 
 
-def _remark(said: Said, doubts: Sequence[Doubt]) -> str:
+def _remark(said: ParsedUtterance, doubts: Sequence[ImportIssue]) -> str:
     """A member's name is replaced here, and who was absent is told from the attendance of the moment."""
     questions = [
         (doubt.words, doubt.question.removesuffix(MEMBER_NAMED).removeprefix(UNLISTED).removeprefix(UNLISTED_TITLE))

@@ -8,8 +8,8 @@ from django.db.models import Q
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting
 from councils.models.minutes import Utterance
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.pages import HasPage
 from nerima_core.common.validators import reason_text
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel

@@ -9,8 +9,8 @@ from django.db.models import F, Q
 from councils.models.bodies import Body, Term
 from councils.models.members import Appointment, Member, Office
 from nerima_core.common import fiscal_year
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.pages import HasPage
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.files.models import StoredFile
 from nerima_core.history.locking import CountedSaves

@@ -10,7 +10,7 @@ from django.db.models import F, Q
 
 from councils.models.bodies import Body, Term
 from councils.models.categories import Category, CategoryField, category_names
-from nerima_core.common.rows import Column, RowsField, date_in
+from nerima_core.common.row_fields import Column, RowsField, date_in
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
 

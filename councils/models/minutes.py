@@ -6,8 +6,8 @@ from django.db.models import Q
 
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.pages import HasPage
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.files.models import StoredFile
 from nerima_core.history.locking import CountedSaves

@@ -8,12 +8,12 @@ from django.utils import timezone
 from councils.models import Meeting, MeetingPaper
 from councils.papers.enclosures import send_enclosures
 from councils.papers.packet import papers_of, print_packet, print_paper
-from councils.papers.packet_contents import contents_digest
+from councils.papers.packet_digest import contents_digest
 from councils.papers.services import distribute, require_distributable
 from councils.papers.uploads import present_uploads
+from nerima_core.files.gate.inspection_results import current_inspection
 from nerima_core.files.gate.queries import clean_keys
 from nerima_core.files.gate.services import WORKER_SECONDS, inspect_file
-from nerima_core.files.gate.verdicts import current_inspection
 from nerima_core.files.models import StoredFile
 from nerima_core.history.errors import DomainError
 from nerima_core.notices import jobs
@@ -21,7 +21,7 @@ from nerima_core.notices.models import Job
 from nerima_core.notices.progress import Progress
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.printing.press import Press
+from nerima_core.printing.render_pool import Press
 
 KIND = "council-packet"
 

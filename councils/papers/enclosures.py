@@ -8,15 +8,15 @@ from django.core.exceptions import ValidationError
 
 from councils.agenda.matters import unreplaced
 from councils.models import AgendaItem, CouncilLetter, Distribution, LetterKind
-from councils.papers.packet_contents import is_outdated
+from councils.papers.packet_digest import is_outdated
 from councils.papers.readiness import UNDER_WAY
 from councils.papers.services import add_paper
 from incidents.models import Statement, StatementKind
 from nerima_core.dispatches.models import Dispatch, Status, Way
-from nerima_core.dispatches.services.afterwards import record_sending, revoke_sending
+from nerima_core.dispatches.services.after_issue import record_sending, revoke_sending
 from nerima_core.files.services import content_of
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization import rules
 
 

@@ -7,7 +7,7 @@ from django.db.models import TextField
 from councils.agenda.agenda import fullwidth
 from councils.models import MeetingPaper
 from nerima_core.common.wareki import format_date
-from nerima_core.printing.marks import IGNORES_MOVES, added_items, removed_items
+from nerima_core.printing.text_diff import IGNORES_MOVES, added_items, removed_items
 from registry.records.models import RecordVersion
 from registry.records.models.grounds import SensitiveData
 from registry.records.papers.changed_sheets import reason_of

@@ -12,11 +12,11 @@ from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Meeting, MeetingAttachment, MeetingPaper
 from councils.models.papers import MAX_FREE_PAPER
 from incidents.models import Statement, StatementKind
-from nerima_core.common.forms import WardForm
-from nerima_core.common.text import row_number
+from nerima_core.common.forms import ProjectForm
+from nerima_core.common.text import parse_pk
 from nerima_core.common.validators import long_text, text_up_to
 from nerima_core.files.services import content_of
-from nerima_core.web.forms import RowForm, text_box
+from nerima_core.web.forms import OptimisticLockForm, textarea_field
 
 _PDF = {"accept": ".pdf", "data-limit": MOST}
 
@@ -26,15 +26,17 @@ def uploaded(file: Any) -> dict[str, Any]:
     return {"content": file.read(), "file_name": file.name} if file else {}
 
 
-class PaperForm(WardForm):
+class PaperForm(ProjectForm):
     """会議資料の編集."""
 
     number = count_field("資料番号", least=1, required=True)
     branch = count_field("枝番", help_text="資料54-1の「1」。枝番がない場合は空欄にします。")
     title = forms.CharField(label="標題", max_length=300)
     dated = forms.CharField(label="日付", required=False, max_length=60, help_text="例：平成25年1月17日")
-    senders = text_box("報告担当課", rows=2, required=False, validators=[text_up_to(400)], help_text="連名は1行に1課")
-    text = text_box(
+    senders = textarea_field(
+        "報告担当課", rows=2, required=False, validators=[text_up_to(400)], help_text="連名は1行に1課"
+    )
+    text = textarea_field(
         "本文",
         rows=20,
         required=False,
@@ -74,8 +76,8 @@ class PaperForm(WardForm):
         return given | {"branch": given["branch"] or 0} | uploaded(file)
 
 
-class AdditionForm(RowForm):
-    addition = text_box(
+class AdditionForm(OptimisticLockForm):
+    addition = textarea_field(
         "補足",
         rows=10,
         required=False,
@@ -84,7 +86,7 @@ class AdditionForm(RowForm):
     )
 
 
-class AddPaperForm(WardForm):
+class AddPaperForm(ProjectForm):
     """会議資料の追加: a text of its own, a PDF, or a paper that the application holds."""
 
     item = forms.ModelChoiceField(label="議題", queryset=AgendaItem.objects.none(), empty_label="選択してください")
@@ -119,7 +121,7 @@ class AddPaperForm(WardForm):
         held = [one for one in matters.waiting(today, also_listed=True) if one.code in ("annual-report", "assessment")]
         offer_matters(self, "matter", held, "選択しない")
         has_choices = {"report": self.fields["report"].queryset.exists(), "matter": held}
-        if item := row_number(self.initial.get("item", "")):
+        if item := parse_pk(self.initial.get("item", "")):
             self.initial["report"] = self.fields["report"].queryset.filter(incident__agenda_items=item).first()
             its = meeting.items.filter(pk=item).first()
             self.initial["matter"] = f"{its.matter_kind}-{its.matter_row}" if its and held else None
@@ -153,7 +155,7 @@ class AddPaperForm(WardForm):
         return given | {"branch": given["branch"] or 0} | uploaded(file)
 
 
-class AttachForm(WardForm):
+class AttachForm(ProjectForm):
     """会議資料の添付: a PDF, or one that another paper of the meeting has."""
 
     name = forms.CharField(label="名称", max_length=200)
@@ -184,7 +186,7 @@ class AttachForm(WardForm):
         return given
 
 
-class DistributeForm(WardForm):
+class DistributeForm(ProjectForm):
     """配布: the whole packet, or one paper alone (as on the desk of the day)."""
 
     paper = forms.ModelChoiceField(

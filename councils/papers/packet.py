@@ -11,7 +11,7 @@ from django.template.loader import render_to_string
 from councils.agenda import sheets as agenda
 from councils.agenda.agenda import fullwidth
 from councils.amendments import sheets as amendment
-from councils.meetings.own_day import as_held
+from councils.meetings.historical_data import as_held
 from councils.members.naming import names_of
 from councils.models import AgendaItem, Attendance, Meeting, MeetingAttachment, MeetingPaper
 from councils.papers import sheets as meeting_paper
@@ -22,11 +22,11 @@ from nerima_core.files.gate.queries import clean_keys
 from nerima_core.files.gate.services import outgoing_content
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import output, sheets
-from nerima_core.printing.binding import Section, bind
-from nerima_core.printing.caching import render
-from nerima_core.printing.joining import Part
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.press import Press
+from nerima_core.printing.packet_binding import Section, bind
+from nerima_core.printing.pdf_cache import render
+from nerima_core.printing.pdf_concatenation import PdfPart
+from nerima_core.printing.render_pool import Press
 from registry.records.models import RecordVersion
 from registry.records.papers.packet import Render, packet_parts, record_parts
 
@@ -142,7 +142,7 @@ def _marked(papers: list[MeetingPaper]) -> set[int | None]:
     return {paper.item.proposal_id for paper in papers if paper.is_from_filing}
 
 
-def _records(records: list[RecordVersion], item: AgendaItem, run: _Run) -> list[Part]:
+def _records(records: list[RecordVersion], item: AgendaItem, run: _Run) -> list[PdfPart]:
     marks_changes = item.proposal_id in run.marked
     return record_parts(records, run.today, run.allow_missing, render=run.render, marks_changes=marks_changes)
 
@@ -184,7 +184,7 @@ def _restriction(item: AgendaItem, meeting: Meeting) -> str:
     return NOT_FOR_OBSERVERS if is_closed and item.marks_closed_pages else ""
 
 
-def _own(paper: MeetingPaper, run: _Run) -> Iterator[Part]:
+def _own(paper: MeetingPaper, run: _Run) -> Iterator[PdfPart]:
     if paper.paper is not None:
         if has_summary(paper):
             yield _sheet_part(meeting_paper.CODE, paper, "案件の概要", run)
@@ -203,12 +203,12 @@ def _own(paper: MeetingPaper, run: _Run) -> Iterator[Part]:
         paper.item.amendment.printed_number = label_of(paper)
         yield _sheet_part(amendment.CODE, paper.item.amendment, paper.title, run)
     elif paper.file is not None:
-        yield Part(paper.title, outgoing_content(paper.file, run.clean_files), is_foreign=True)
+        yield PdfPart(paper.title, outgoing_content(paper.file, run.clean_files), is_foreign=True)
     else:
         yield _sheet_part(meeting_paper.CODE, paper, paper.title, run)
 
 
-def _attached(paper: MeetingPaper, run: _Run) -> Iterator[Part]:
+def _attached(paper: MeetingPaper, run: _Run) -> Iterator[PdfPart]:
     """PDFs behind the paper; what another paper has is named instead: 「以下資料は、…と同一のため省略する。」
 
     What was named after a paper that is no longer laid before the meeting goes with the first that names it.
@@ -221,19 +221,19 @@ def _attached(paper: MeetingPaper, run: _Run) -> Iterator[Part]:
             omitted.setdefault(run.printed[row.stored.digest], []).append(row)
         else:
             run.printed.setdefault(row.stored.digest, words_of(paper))
-            yield Part(row.name, outgoing_content(row.stored, run.clean_files), is_foreign=True)
+            yield PdfPart(row.name, outgoing_content(row.stored, run.clean_files), is_foreign=True)
     if omitted:
         fragment = render_to_string("records/_sheet_omitted.html", {"groups": list(omitted.items())})
         checked = output.checked([fragment], allow_missing=run.allow_missing)
-        yield Part("同一のため省略", run.render(checked, title="同一のため省略"))
+        yield PdfPart("同一のため省略", run.render(checked, title="同一のため省略"))
 
 
-def _sheet_part(code: str, row: object, bookmark: str, run: _Run) -> Part:
+def _sheet_part(code: str, row: object, bookmark: str, run: _Run) -> PdfPart:
     sheet = sheets.get(code)
     if code not in run.layouts:
         run.layouts[code] = sheets.layout_for(sheet, row, today=run.today)
     fragment = sheets.render_fragment(sheet, sheet.values(row), run.layouts[code])
-    return Part(bookmark, run.render(output.checked([fragment], allow_missing=run.allow_missing), title=bookmark))
+    return PdfPart(bookmark, run.render(output.checked([fragment], allow_missing=run.allow_missing), title=bookmark))
 
 
 def register_packet() -> None:

@@ -12,12 +12,12 @@ from councils.agenda.numbering import rule_of
 from councils.meetings.errors import NoBodyRule
 from councils.models import Consultation, Meeting, MeetingPaper, MeetingStatus
 from councils.papers.uploads import present_uploads
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date
 from nerima_core.files.gate.queries import held
 from nerima_core.files.gate.services import FileHeld
-from nerima_core.history.facts import REFRESH, summary
-from nerima_core.web.obstacles import Obstacle
+from nerima_core.history.fact_snapshots import REFRESH, summary
+from nerima_core.web.blockers import Blocker
 from registry.records.models import PaperAttachment
 from registry.records.register import facts
 from registry.records.sheets.kinds import KINDS, sheet_name
@@ -29,7 +29,7 @@ _TAKEN = {"accepted", "scheduled", Status.DECIDED, Status.REPORTED, Status.NOTIF
 UNDER_WAY = {MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN}
 
 
-def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Obstacle]:
+def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Blocker]:
     """What is amiss, and neither a row of the agenda nor a card shows. `parts` is the agenda as read."""
     return [
         *_without_rule(meeting),
@@ -39,20 +39,18 @@ def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Obstacle]:
     ]
 
 
-@read_once
+@request_cached
 def _papers(meeting: Meeting) -> list[MeetingPaper]:
     rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
     return list(rows.annotate(empty_attachment=_empty_attachment()))
 
 
-@read_once
-def _held_files(meeting: Meeting) -> list[Obstacle]:
+@request_cached
+def _held_files(meeting: Meeting) -> list[Blocker]:
     return list(held_files(meeting, _papers(meeting)))
 
 
-def distribution_obstacles(
-    meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None
-) -> list[Obstacle]:
+def distribution_obstacles(meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None) -> list[Blocker]:
     """What is missing or a draft: of the one `paper`, else of the whole packet."""
     if paper is None:
         return [*without_paper(parts), *unfinished_papers(_papers(meeting)), *_held_files(meeting)]
@@ -60,49 +58,49 @@ def distribution_obstacles(
     return [*unfinished_papers(papers), *held_files(meeting, papers)]
 
 
-def held_files(meeting: Meeting, papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:
+def held_files(meeting: Meeting, papers: Sequence[MeetingPaper]) -> Iterator[Blocker]:
     """Yield an obstacle for each upload of `papers` whose concealed content waits for a decision."""
     back = reverse("view_agenda", args=[meeting.pk])
     for flagged in held(present_uploads(papers)):
-        yield Obstacle(str(FileHeld(flagged)), f"{flagged.url}?next={back}", action="clear_file")
+        yield Blocker(str(FileHeld(flagged)), f"{flagged.url}?next={back}", action="clear_file")
 
 
-def outdated_contents(meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None) -> list[Obstacle]:
+def outdated_contents(meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None) -> list[Blocker]:
     """The agenda and the undecided sheets that differ from the present facts; of one `paper`, only its sheets."""
     items = [line.item for line in _lines(parts) if paper is None or line.item.pk == paper.item_id]
     proposals = [item.proposal for item in items if item.proposal and meeting.status in UNDER_WAY]
     found = []
     if paper is None and (stale := agenda_changes(meeting, parts)):
         words = f"{summary(stale)}会議の「準備」で「{REFRESH}」を押してください。"
-        found.append(Obstacle(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda"))
+        found.append(Blocker(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda"))
     for kind in KINDS.values():
         sheets = [*kind.model.objects.filter(proposal__in=proposals, status__in=UNDECIDED).select_related("proposal")]
         for sheet, values in zip(sheets, facts.outdated(sheets, timezone.localdate()), strict=True):
             if changed := facts.changes(sheet, values):
                 words = f"{sheet_name(sheet)}：{summary(changed)}所管課に「{REFRESH}」を依頼してください。"
-                found.append(Obstacle(words, sheet.get_absolute_url()))
+                found.append(Blocker(words, sheet.get_absolute_url()))
     return found
 
 
-def _without_rule(meeting: Meeting) -> Iterator[Obstacle]:
+def _without_rule(meeting: Meeting) -> Iterator[Blocker]:
     """No rule of the body is in force on the day: nothing says how it counts and how many must come."""
     try:
         rule_of(meeting.body, meeting.held_on)
     except NoBodyRule as refusal:
-        yield Obstacle(str(refusal), reverse("view_meeting", args=[meeting.pk]))
+        yield Blocker(str(refusal), reverse("view_meeting", args=[meeting.pk]))
 
 
-def _settled_elsewhere(parts: Sequence[Part]) -> Iterator[Obstacle]:
+def _settled_elsewhere(parts: Sequence[Part]) -> Iterator[Blocker]:
     """Items whose file was settled since: their outcome could not be entered."""
     for line in _lines(parts):
         item = line.item
         proposal = item.proposal
         if proposal and proposal.status in {*SETTLED, Status.REJECTED} and line.outcome is None and not item.point:
             words = f"案件の結果が既に記録されています（{proposal.get_status_display()}）：{item.title}"
-            yield Obstacle(words, reverse("remove_agenda_item", args=[item.pk]))
+            yield Blocker(words, reverse("remove_agenda_item", args=[item.pk]))
 
 
-def number_gaps(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Obstacle]:
+def number_gaps(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Blocker]:
     """Numbers between the first and the last of this agenda that no 諮問 of the series has; the order is free."""
     given = [line.item.consultation for line in _lines(parts) if line.item.consultation]
     if len(given) < 2:
@@ -115,39 +113,39 @@ def number_gaps(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Obstacle]:
     left = [number for number in range(first, last) if number not in used][:5]
     if left:
         words = "、".join(f"第{fullwidth(number)}号" for number in left)
-        yield Obstacle(f"諮問番号に欠番があります（{words}がありません）。", reverse("view_agenda", args=[meeting.pk]))
+        yield Blocker(f"諮問番号に欠番があります（{words}がありません）。", reverse("view_agenda", args=[meeting.pk]))
 
 
-def without_paper(parts: Sequence[Part]) -> Iterator[Obstacle]:
+def without_paper(parts: Sequence[Part]) -> Iterator[Blocker]:
     """Items without a paper. The packet has the 記録票 of a proposal anyway, so that alone does not hold it back."""
     for line in _lines(parts):
         item, proposal = line.item, line.item.proposal
         if proposal is not None and proposal.awaits_paper:
             words = f"依頼した資料が提出されていません（{format_date(proposal.paper_due_on)}まで）：{item.title}"
-            yield Obstacle(words, proposal.get_absolute_url())
+            yield Blocker(words, proposal.get_absolute_url())
         elif line.papers or item.goes_without_paper:
             continue
         elif item.has_unnumbered_paper:
             words = f"案件の資料に資料番号がありません：{item.title}"
-            yield Obstacle(words, reverse("view_agenda", args=[item.meeting_id]), action="number_file_papers")
+            yield Blocker(words, reverse("view_agenda", args=[item.meeting_id]), action="number_file_papers")
         elif proposal is None and item.needs_paper:
             page = reverse("add_meeting_paper", args=[item.meeting_id])
             words = f"資料がありません：{item.title}"
             if item.incident_id:
                 words += "（事故の担当者が発出した「審議会への報告」を添付します）"
-            yield Obstacle(words, f"{page}?item={item.pk}", action="add_meeting_paper")
+            yield Blocker(words, f"{page}?item={item.pk}", action="add_meeting_paper")
 
 
-def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:
+def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Blocker]:
     """Papers that are drafts: of a file that was not accepted, or a text or PDF that nobody has called final."""
     for row in papers:
         board = reverse("view_agenda", args=[row.meeting_id])
         if row.is_requested or (row.paper is None and not row.is_ready):
-            yield Obstacle(f"{row.label}（{row.title}）は、未確定です。", board)
+            yield Blocker(f"{row.label}（{row.title}）は、未確定です。", board)
         elif row.paper is not None and row.paper.proposal.status not in _TAKEN:
             proposal = row.paper.proposal
             words = f"{row.label}の案件が受理されていません（{proposal.get_status_display()}）。"
-            yield Obstacle(words, reverse("view_proposal", args=[proposal.pk]))
+            yield Blocker(words, reverse("view_proposal", args=[proposal.pk]))
 
 
 def _empty_attachment() -> Subquery:
@@ -157,12 +155,12 @@ def _empty_attachment() -> Subquery:
     return Subquery(empty.exclude(attachment__name__regex="記録票(（案）)?$").values("attachment__name")[:1])
 
 
-def _without_attachment(papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:
+def _without_attachment(papers: Sequence[MeetingPaper]) -> Iterator[Blocker]:
     for row in papers:
         name = getattr(row, "empty_attachment", None)
         if name and row.paper:
             words = f"{row.label}の添付資料「{name}」は、内容がありません（資料一式に入りません）。"
-            yield Obstacle(words, row.paper.get_absolute_url())
+            yield Blocker(words, row.paper.get_absolute_url())
 
 
 def _lines(parts: Sequence[Part]) -> Iterator[Line]:

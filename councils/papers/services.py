@@ -14,10 +14,10 @@ from nerima_core.files import services as files
 from nerima_core.files.models import StoredFile
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
-from nerima_core.printing.binding import pages_of
+from nerima_core.organization.locks import lock_and_authorize
+from nerima_core.printing.packet_binding import pages_of
 
 
 @transaction.atomic
@@ -69,7 +69,7 @@ def edit_paper(
     Raises StaleEdit, DomainError (words or a PDF for a file's paper), FileRefused, ValidationError (a number twice).
     """
     lock_meeting(row.meeting)
-    row = locked(row, actor, "edit_meeting_paper", ["meeting", "item"])
+    row = lock_and_authorize(row, actor, "edit_meeting_paper", ["meeting", "item"])
     row.check_lock(lock)
     if (row.paper_id or row.is_from_filing) and (text or content is not None):
         raise DomainError(f"{row.label}は案件の資料です。本文は、案件のページで修正してください。")

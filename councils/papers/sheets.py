@@ -8,8 +8,8 @@ from councils.models import MeetingPaper
 from councils.papers.dates import in_paper_style
 from councils.papers.filing_summary import summary_text
 from nerima_core.common.wareki import format_date
-from nerima_core.printing.prose.cleaning import clean
-from nerima_core.printing.prose.setting import pieces
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.typesetting import pieces
 from nerima_core.printing.sheets import Sheet
 
 CODE = "meeting-paper"

@@ -13,9 +13,9 @@ from django.views.decorators.http import require_GET
 
 from councils.agenda.agenda import read
 from councils.meetings.forms.papers import DistributionDayForm, narrow_to_item, offered_sending_day
-from councils.meetings.services.distributions import record_distribution
+from councils.meetings.services.packet_distribution import record_distribution
 from councils.meetings.services.paper_numbers import renumber_papers
-from councils.meetings.services.waiting import add_missing_filing_papers
+from councils.meetings.services.pending_items import add_missing_filing_papers
 from councils.meetings.views.steps import (
     MeetingActionView,
     MeetingFormView,
@@ -29,12 +29,12 @@ from councils.papers.packet import print_packet as bind_packet
 from councils.papers.packet import print_paper
 from councils.papers.readiness import outdated_contents
 from councils.papers.visibility import require_readable, require_visible
-from nerima_core.common.text import row_number
-from nerima_core.common.views import go_to
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect
 from nerima_core.history.errors import DomainError
-from nerima_core.printing.answering import answer_pdf
-from nerima_core.web.editing import ActionView
-from nerima_core.web.refusals import refusals_as_message
+from nerima_core.printing.responses import pdf_response
+from nerima_core.web.error_handling import errors_to_message
+from nerima_core.web.service_views import ActionView
 from registry.records.models import Proposal
 
 SECTION = "view_agenda"
@@ -70,7 +70,7 @@ class AddMeetingPaperView(MeetingFormView):
     @cached_property
     def item(self) -> AgendaItem | None:
         """The item from whose row the page was opened."""
-        return self.object.items.filter(is_removed=False, pk=row_number(self.request.GET.get("item", ""))).first()
+        return self.object.items.filter(is_removed=False, pk=parse_pk(self.request.GET.get("item", ""))).first()
 
     def get_explanation(self) -> str:
         return f"議題「{self.item}」の資料です。" if self.item else ""
@@ -149,7 +149,7 @@ def print_packet(request: HttpRequest, pk: int) -> HttpResponse:
     meeting = find_meeting(request, "print_packet", pk)
     number = request.GET.get("member", "")
     rows = meeting.attendances.seated().select_related("appointment__member", "meeting")
-    member = get_object_or_404(rows, pk=row_number(number)) if number.isdecimal() else None
+    member = get_object_or_404(rows, pk=parse_pk(number)) if number.isdecimal() else None
     printed = partial(bind_packet, meeting, timezone.localdate(), member=member)
     on_agenda = Q(agenda_items__meeting=meeting, agenda_items__is_removed=False)
     return _pdf(request, printed, f"packet-{pk}", f"{meeting}の資料一式", meeting, on_agenda)
@@ -181,7 +181,7 @@ class DistributePapersView(MeetingFormView):
             return super().form_invalid(form)
         for errors in form.errors.values():
             messages.error(self.request, "".join(errors))
-        return go_to(self.request, self.get_back_url())
+        return htmx_redirect(self.request, self.get_back_url())
 
     def get_next_url(self, result: Any) -> Any:
         if self.is_only_made or self.request.POST.get("then") == "meeting":
@@ -205,7 +205,7 @@ class RecordDistributionView(MeetingPartMixin, MeetingFormView):
             return super().post(request, **kwargs)
         self.call_service(distributed_on=None)
         messages.success(request, "未送付に戻しました。")
-        return go_to(request, self.get_back_url())
+        return htmx_redirect(request, self.get_back_url())
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return super().page_context(form) | {"may_remove": "未送付に戻す" if self.object.distributed_on else ""}
@@ -214,13 +214,13 @@ class RecordDistributionView(MeetingPartMixin, MeetingFormView):
 def _pdf(request: HttpRequest, printed: Any, name: str, record: Any, meeting: Meeting, proposals: Q) -> HttpResponse:
     back = reverse(SECTION, args=[meeting.pk])
     paper = record if isinstance(record, MeetingPaper) else None
-    with refusals_as_message(request):
+    with errors_to_message(request):
         require_readable(meeting, paper, request.user)
         require_visible(Proposal.objects.filter(proposals), request.user)
         if outdated := outdated_contents(meeting, read(meeting), paper):
             raise DomainError(outdated[0].words)
-        return answer_pdf(request, printed, name=name, record=record, back=back)
-    return go_to(request, back)
+        return pdf_response(request, printed, name=name, record=record, back=back)
+    return htmx_redirect(request, back)
 
 
 def _find(request: HttpRequest, action: str, pk: int) -> MeetingPaper:

@@ -6,19 +6,26 @@ from typing import Any, cast
 from django import forms
 from django.utils import timezone
 
-from disclosures.appeals import searches, verdicts
+from disclosures.appeals import part_rulings, searches
 from disclosures.appeals.agents import Agent
-from disclosures.appeals.decisions import Part, documents_of, drafted_on, in_force, parts_after, parts_before
-from disclosures.appeals.events import EVENT_WORDS
+from disclosures.appeals.board_opinions import MAX_REPORT, check_report
+from disclosures.appeals.current_decision import (
+    DecryptedPart,
+    decision_in_force,
+    documents_of,
+    drafted_on,
+    parts_after,
+    parts_before,
+)
+from disclosures.appeals.event_labels import EVENT_WORDS
 from disclosures.appeals.notices import owed
-from disclosures.appeals.reports import MAX_REPORT, check_report
 from disclosures.appeals.rules import NOTICES, as_ruled, results_allowed
 from disclosures.appeals.services.parties import Person
-from disclosures.cases.holders import Holders, Organ
+from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans
 from disclosures.decisions.forms.documents import DocumentsForm
 from disclosures.decisions.forms.titles import CheckedTitlesField
 from disclosures.decisions.outcomes import SHOWING, outcomes_of
-from disclosures.decisions.titles import untold_after
+from disclosures.decisions.title_checks import untold_after
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -34,7 +41,7 @@ from nerima_core.common.explicit_answers import question
 from nerima_core.dispatches.models import Mode, approval_mode
 from nerima_core.files.errors import FileRefused
 from nerima_core.organization.municipality import organ_name
-from nerima_core.web.forms import CaseForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, date_field, textarea_field
 
 _AGENT_FIELDS = ("agent_name", "agent_postcode", "agent_address")
 _OTHER = "other"
@@ -46,7 +53,7 @@ _KEPT, _OPENED, _NARROWED = "kept", "opened", "narrowed"
 _VERDICTS = {_KEPT: "不開示のままとする", _OPENED: "開示する", _NARROWED: "一部を開示する"}
 
 
-class PersonForm(CaseForm):
+class PersonForm(TwoColumnForm):
     """Who appeals or joins: the requester, a third party who was heard, or someone else by name."""
 
     who = question("審査請求人", ())
@@ -93,7 +100,7 @@ class PersonForm(CaseForm):
         return Person(heard, given.get("name", ""), given["address"], given.get("postcode", ""))
 
 
-class AgentForm(CaseForm):
+class AgentForm(TwoColumnForm):
     agent_name = forms.CharField(
         label="代理人の氏名", required=False, max_length=100, help_text="宛名になります。例：弁護士　見本　太郎"
     )
@@ -115,19 +122,23 @@ class FileInactionAppealForm(AgentForm):
 
     SECTIONS: tuple[tuple[str, tuple[str, ...]], ...] = (("代理人（弁護士など）による審査請求のとき", _AGENT_FIELDS),)
 
-    filed_on = day_box("審査請求のあった日", initial=timezone.localdate)
+    filed_on = date_field("審査請求のあった日", initial=timezone.localdate)
     organ = forms.ChoiceField(label="審査庁", help_text="審査請求書の宛先の実施機関を選択します。")
-    claim = text_box("審査請求の趣旨", required=False)
-    grounds = text_box("審査請求の理由", required=False)
+    claim = textarea_field("審査請求の趣旨", required=False)
+    grounds = textarea_field("審査請求の理由", required=False)
 
     def __init__(self, *args: Any, about: DisclosureRequest | Outcome, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        organs = Holders(about.case).of_outcome(about) if isinstance(about, Outcome) else Holders(about).of_notices()
+        organs = (
+            ResponsibleOrgans(about.case).of_outcome(about)
+            if isinstance(about, Outcome)
+            else ResponsibleOrgans(about).of_notices()
+        )
         self.organs: dict[str, Organ] = {str(organ.pk): organ for organ in organs if organ}
         if len(self.organs) > 1:
             named = [(key, organ_name(organ)) for key, organ in self.organs.items()]
             cast(forms.ChoiceField, self.fields["organ"]).choices = [("", "選択してください"), *named]
-            self.fields["organ"].required = isinstance(about, Outcome) or len(Holders(about).of_case()) > 1
+            self.fields["organ"].required = isinstance(about, Outcome) or len(ResponsibleOrgans(about).of_case()) > 1
         else:
             del self.fields["organ"]
 
@@ -150,7 +161,7 @@ class FileAppealForm(PersonForm, FileInactionAppealForm):
 
     def __init__(self, *args: Any, about: Outcome, **kwargs: Any) -> None:
         super().__init__(*args, about=about, **kwargs)
-        if about.kind in SHOWING or in_force(about).discloses:
+        if about.kind in SHOWING or decision_in_force(about).discloses:
             self.offer_persons(about.case)
         else:
             del self.fields["who"], self.fields["name"], self.fields["asks_stay"]
@@ -175,7 +186,7 @@ class FileAppealForm(PersonForm, FileInactionAppealForm):
 class JoinAppealForm(PersonForm):
     """参加人の登録."""
 
-    joined_on = day_box("参加した日")
+    joined_on = date_field("参加した日")
     opposes = forms.BooleanField(label="自己に関する情報の開示に反対している", required=False)
 
     def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:
@@ -189,10 +200,10 @@ class JoinAppealForm(PersonForm):
         return {name: self.cleaned_data[name] for name in ("joined_on", "opposes")} | {"person": self.person}
 
 
-class ConsultAppealForm(CaseForm):
+class ConsultAppealForm(TwoColumnForm):
     """審査会への諮問."""
 
-    consulted_on = day_box("諮問した日")
+    consulted_on = date_field("諮問した日")
     number = forms.CharField(label="諮問番号", max_length=20)
 
     @staticmethod
@@ -201,8 +212,8 @@ class ConsultAppealForm(CaseForm):
         return {"consulted_on": appeal.consulted_on or timezone.localdate(), "number": appeal.consultation_number}
 
 
-class ReviewDayForm(CaseForm):
-    review_on = day_box("答申を待つ期限", help_text="この日を過ぎると、状況の確認を要対応に表示します。")
+class ReviewDayForm(TwoColumnForm):
+    review_on = date_field("答申を待つ期限", help_text="この日を過ぎると、状況の確認を要対応に表示します。")
 
 
 def _verdict_on(words: str | None) -> str:
@@ -211,24 +222,24 @@ def _verdict_on(words: str | None) -> str:
     return _NARROWED if words else _OPENED
 
 
-class VerdictsForm(CaseForm):
+class VerdictsForm(TwoColumnForm):
     """With a choice for each withheld part, after the field `parts_follow`."""
 
     parts_follow: str
     parts_note: str
 
-    def implied_parts(self) -> verdicts.Opened | None:
+    def implied_parts(self) -> part_rulings.Opened | None:
         """Return what the chosen conclusion says of all parts at once; None if each needs its own answer."""
         return {} if self.cleaned_data.get(self.parts_follow) in (Ruling.REJECTED, Ruling.INADMISSIBLE) else None
 
-    def offer_parts(self, appeal: Appeal, opened: verdicts.Opened | None) -> None:
+    def offer_parts(self, appeal: Appeal, opened: part_rulings.Opened | None) -> None:
         """`opened` is what the user has entered before; without it nothing is chosen."""
-        self.parts = {verdicts.key_of(one): one for one in verdicts.parts_at_issue(appeal)}
+        self.parts = {part_rulings.key_of(one): one for one in part_rulings.parts_at_issue(appeal)}
         order, self.optional_notes = list(self.fields), dict(self.optional_notes)
         for number, (key, part) in enumerate(self.parts.items()):
             words = (opened or {}).get(key)
             article = part.ground.article if part.ground else ""
-            field = question(verdicts.name_of(part), _VERDICTS, required=False, help_text=article)
+            field = question(part_rulings.name_of(part), _VERDICTS, required=False, help_text=article)
             field.initial = None if opened is None else _verdict_on(words)
             self.fields[f"part_{number}"] = field
             self.fields[f"opens_{number}"] = forms.CharField(
@@ -269,9 +280,9 @@ class RuleAppealForm(VerdictsForm):
     finding = forms.ChoiceField(
         label="不作為についての宣言", required=False, choices=[("", "選択してください"), *Finding.choices]
     )
-    reason = text_box("理由", 5, required=False, help_text="裁決書に記載されます。")
-    departure_reason = text_box("答申と異なる理由", required=False)
-    ruled_on = day_box("裁決した日", initial=timezone.localdate)
+    reason = textarea_field("理由", 5, required=False, help_text="裁決書に記載されます。")
+    departure_reason = textarea_field("答申と異なる理由", required=False)
+    ruled_on = date_field("裁決した日", initial=timezone.localdate)
     optional_notes = {
         "finding": "認容するときに選択",
         "departure_reason": "答申と異なるときは必須",
@@ -279,7 +290,7 @@ class RuleAppealForm(VerdictsForm):
     }
     parts_follow = "ruling"
     parts_note = "認容、一部認容を選択したときは必須"
-    advised_parts: verdicts.Opened | None = None
+    advised_parts: part_rulings.Opened | None = None
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -292,13 +303,15 @@ class RuleAppealForm(VerdictsForm):
             del self.fields["departure_reason"]
             self.parts = {}
         else:
-            self.offer_parts(appeal, verdicts.opened_in(appeal, verdicts.RULED) if appeal.draft_ruling else None)
+            self.offer_parts(
+                appeal, part_rulings.opened_in(appeal, part_rulings.RULED) if appeal.draft_ruling else None
+            )
             self._offer_advice(appeal)
 
     def _offer_advice(self, appeal: Appeal) -> None:
         """Show the 答申 beside each question, and add the choice that adopts all of it."""
         self.advised = appeal.report_conclusion
-        self.advised_parts = verdicts.opened_in(appeal, verdicts.REPORTED)
+        self.advised_parts = part_rulings.opened_in(appeal, part_rulings.REPORTED)
         if self.advised:
             adoption = (_AS_ADVISED, f"答申のとおり（{appeal.get_report_conclusion_display()}）")
             cast(forms.ChoiceField, self.fields["ruling"]).choices = [adoption, *_RULINGS]
@@ -310,7 +323,7 @@ class RuleAppealForm(VerdictsForm):
             extent = f"（{words}）" if words else ""
             field.help_text = f"答申：{_VERDICTS[_verdict_on(words)]}{extent}　{field.help_text}"
 
-    def implied_parts(self) -> verdicts.Opened | None:
+    def implied_parts(self) -> part_rulings.Opened | None:
         return self.advised_parts if self.cleaned_data.get("ruling") == _AS_ADVISED else super().implied_parts()
 
     def clean(self) -> dict[str, Any]:
@@ -337,18 +350,18 @@ class RuleAppealForm(VerdictsForm):
         }
 
 
-class StayForm(CaseForm):
+class StayForm(TwoColumnForm):
     """執行停止, and its lifting."""
 
-    happened_on = day_box("決定した日", initial=timezone.localdate)
-    note = text_box(
+    happened_on = date_field("決定した日", initial=timezone.localdate)
+    note = textarea_field(
         "理由", required=False, help_text="請求者への通知書に記載されます。第三者の氏名は入力しないでください。"
     )
 
 
 class StayDecisionForm(StayForm):
     result = question("申立てに対する決定", [(_GRANTED, "執行停止をする"), ("refused", "執行停止をしない")])
-    note = text_box(
+    note = textarea_field(
         "理由",
         required=False,
         help_text="執行停止をするときは、請求者への通知書に記載されます。第三者の氏名は入力しないでください。",
@@ -362,33 +375,35 @@ class StayDecisionForm(StayForm):
         return given
 
 
-class PublicNoticeForm(CaseForm):
-    happened_on = day_box("公示を始めた日", initial=timezone.localdate)
-    note = text_box("送付できない理由と公示の方法", help_text="所在の調査の結果と、掲示や掲載の場所を入力します。")
+class PublicNoticeForm(TwoColumnForm):
+    happened_on = date_field("公示を始めた日", initial=timezone.localdate)
+    note = textarea_field(
+        "送付できない理由と公示の方法", help_text="所在の調査の結果と、掲示や掲載の場所を入力します。"
+    )
 
 
-class NotifyPartyForm(CaseForm):
+class NotifyPartyForm(TwoColumnForm):
     """関係人への通知: a day for each notice that the party is owed."""
 
     def __init__(self, *args: Any, party: AppealParty, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         for name in owed(party):
-            self.fields[name] = day_box(f"{NOTICES[name]}の日", required=False, initial=getattr(party, name))
+            self.fields[name] = date_field(f"{NOTICES[name]}の日", required=False, initial=getattr(party, name))
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         return {"days": {name: day for name, day in self.cleaned_data.items() if day}}
 
 
-class AppealEventForm(CaseForm):
+class AppealEventForm(TwoColumnForm):
     """審理の経過の登録."""
 
     kind = forms.ChoiceField(
         label="手続", choices=[(kind, EventKind(kind).label) for kind in EVENT_WORDS], widget=forms.RadioSelect
     )
-    happened_on = day_box("手続の日", initial=timezone.localdate)
-    due_on = day_box("期限", required=False)
-    note = text_box(
+    happened_on = date_field("手続の日", initial=timezone.localdate)
+    due_on = date_field("期限", required=False)
+    note = textarea_field(
         "内容",
         required=False,
         help_text="補正を命ずる事項は、補正命令書に記載されます。補正、反論、意見および陳述の内容は、裁決書の下書きに記載されます。",
@@ -402,7 +417,7 @@ class AppealEventForm(CaseForm):
         self.fields["kind"].widget = forms.HiddenInput()
         self.fields["kind"].initial = kind
         self.fields["happened_on"].label = words.day
-        self.fields["note"] = text_box(words.note, required=kind == EventKind.ORDER, help_text=words.note_help)
+        self.fields["note"] = textarea_field(words.note, required=kind == EventKind.ORDER, help_text=words.note_help)
         if words.due:
             self.fields["due_on"].label = words.due
             self.fields["due_on"].required = True
@@ -413,10 +428,10 @@ class AppealEventForm(CaseForm):
 class ReportAppealForm(VerdictsForm):
     """審査会の答申."""
 
-    reported_on = day_box("答申のあった日", initial=timezone.localdate)
+    reported_on = date_field("答申のあった日", initial=timezone.localdate)
     number = forms.CharField(label="答申番号", max_length=20, required=False)
     conclusion = forms.ChoiceField(label="答申の結論", required=False, choices=[("", "選択してください"), *_RULINGS])
-    summary = text_box("答申の要旨", required=False, help_text="裁決書の理由の下書きになります。")
+    summary = textarea_field("答申の要旨", required=False, help_text="裁決書の理由の下書きになります。")
     pdf = forms.FileField(
         label="答申書（PDF）",
         required=False,
@@ -428,7 +443,7 @@ class ReportAppealForm(VerdictsForm):
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.offer_parts(appeal, verdicts.opened_in(appeal, verdicts.REPORTED))
+        self.offer_parts(appeal, part_rulings.opened_in(appeal, part_rulings.REPORTED))
         if self.parts:
             cast(forms.ChoiceField, self.fields["conclusion"]).choices = [("", "部分ごとの判断のとおり"), *_RULINGS]
         else:
@@ -459,9 +474,9 @@ class ReportAppealForm(VerdictsForm):
 class RedecideForm(DocumentsForm):
     """裁決に基づく決定. Only what is withheld of its documents is edited here."""
 
-    decided_on = day_box("決定した日")
-    reason = text_box("理由", required=False)
-    notified_on = day_box("通知した日", required=False)
+    decided_on = date_field("決定した日")
+    reason = textarea_field("理由", required=False)
+    notified_on = date_field("通知した日", required=False)
     optional_notes = DocumentsForm.optional_notes | {
         "reason": "請求に応じないときは必須",
         **dict.fromkeys(("decided_on", "notified_on"), "通知書を別に作成したときのみ"),
@@ -497,10 +512,10 @@ class RedecideForm(DocumentsForm):
         """The decision as it was entered; at first, what the overturned one withheld."""
         numbers: dict[Any, str] = {one: str(number) for number, one in enumerate(documents_of(appeal), 1)}
         typed = None if drafted_on(appeal) else appeal.new_decided_on
-        opened = verdicts.opened_in(appeal, verdicts.RULED)
+        opened = part_rulings.opened_in(appeal, part_rulings.RULED)
         parts = parts_after(appeal)
         if not appeal.new_kind:  # the parts of a draft are kept when further documents are found
-            parts = parts or (verdicts.parts_left(appeal, opened) if opened else parts_before(appeal))
+            parts = parts or (part_rulings.parts_left(appeal, opened) if opened else parts_before(appeal))
             entered = {(part.document, part.part) for part in parts}
             parts += [part for part in searches.proposed_parts(appeal) if (part.document, part.part) not in entered]
         return {
@@ -526,7 +541,7 @@ class RedecideForm(DocumentsForm):
         documents: list[Document | None] = [*self.documents] if self.documents else [None]
         found = self._found([{"title": "", "pages": ""}] * len(documents), given.get("withheld", []))
         given["parts"] = [
-            Part(document, held.part, held.ground, held.reason)
+            DecryptedPart(document, held.part, held.ground, held.reason)
             for document, one in zip(documents, found, strict=True)
             for held in one.withheld
         ]

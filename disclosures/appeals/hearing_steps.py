@@ -2,19 +2,19 @@
 
 from collections.abc import Iterator
 
-from disclosures.appeals.decisions import revision_during
-from disclosures.appeals.events import BY_THE_BOARD, EVENT_WORDS
-from disclosures.appeals.proceedings import last_of, open_oral_hearing, owes_forwarding
+from disclosures.appeals.current_decision import revision_during
+from disclosures.appeals.event_labels import BY_THE_BOARD, EVENT_WORDS
+from disclosures.appeals.pending_events import AppealWait, Expected
+from disclosures.appeals.procedure_warnings import last_of, open_oral_hearing, owes_forwarding
 from disclosures.appeals.rules import parties_of
 from disclosures.appeals.stays import open_application, owes_answer
-from disclosures.appeals.waits import AppealWait, Expected
-from disclosures.cases import related_rows
-from disclosures.cases.steps.progress import Progress, day_text
+from disclosures.cases import prefetches
+from disclosures.cases.steps.progress import RequestProgress, day_text
 from disclosures.models import Appeal, EventKind
-from nerima_core.web.steps import Button, Link, Step, Wait
+from nerima_core.web.steps import Button, PendingEvent, Step, StepLink
 
 
-def wait_step(progress: Progress, appeal: Appeal, wait: AppealWait) -> Step:
+def wait_step(progress: RequestProgress, appeal: Appeal, wait: AppealWait) -> Step:
     """Return the step of a wait before the ruling."""
     if wait.expected is Expected.CORRECTION:
         title = "補正書の受領"
@@ -45,10 +45,10 @@ def wait_step(progress: Progress, appeal: Appeal, wait: AppealWait) -> Step:
     if revision and revision.decided_on >= wait.since:
         advice = "諮問書に記載がないときは、通知書の写しを送付して審査会に知らせてください。"
         facts.append(("決定の見直し", f"{day_text(revision.decided_on)}　{advice}"))
-    return Step(title, button=button, wait=Wait(wait.expected.heading, wait.until, facts, events))
+    return Step(title, button=button, wait=PendingEvent(wait.expected.heading, wait.until, facts, events))
 
 
-def _instead_of_a_rebuttal(progress: Progress, appeal: Appeal, wait: AppealWait) -> list[Link]:
+def _instead_of_a_rebuttal(progress: RequestProgress, appeal: Appeal, wait: AppealWait) -> list[StepLink]:
     kinds = [EventKind.ORAL_ASKED, EventKind.PERIOD]
     if any(party.joined_on for party in parties_of(appeal)):
         kinds.insert(0, EventKind.OPINION)
@@ -57,43 +57,43 @@ def _instead_of_a_rebuttal(progress: Progress, appeal: Appeal, wait: AppealWait)
     return [link for kind in kinds for link in _link(progress, appeal, kind)]
 
 
-def stay_application(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+def stay_application(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     if application := open_application(appeal):
         note = f"{day_text(application.happened_on)}申立て。速やかに決定します（行政不服審査法第25条第7項）。"
         yield Step(
             "執行停止の申立てに対する決定", note=note, button=progress.button("決定を入力", "decide_stay", appeal.pk)
         )
-    elif refusal := last_of(related_rows.of(appeal, "appeal_events"), EventKind.STAY_REFUSED):
+    elif refusal := last_of(prefetches.of(appeal, "appeal_events"), EventKind.STAY_REFUSED):
         yield Step(refusal.get_kind_display(), done=True, note=day_text(refusal.happened_on))
     if owes_answer(appeal):
         button = _button(progress, appeal, EventKind.STAY_ANSWERED)
         yield Step("申立人への結果の通知", note="書面を別に作成して通知し、その日を登録します。", button=button)
 
 
-def duties(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+def duties(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """Yield what the office owes the parties during the hearing."""
     if owes_forwarding(appeal):
         button = _button(progress, appeal, EventKind.FORWARDED)
         yield Step("反論書・意見書の送付", note="他の関係人に送付します（行政不服審査法第30条第3項）。", button=button)
-    if (hearing := open_oral_hearing(related_rows.of(appeal, "appeal_events"))) and not hearing.due_on:
+    if (hearing := open_oral_hearing(prefetches.of(appeal, "appeal_events"))) and not hearing.due_on:
         links = _link(progress, appeal, EventKind.ORAL_HELD) + _link(progress, appeal, EventKind.ORAL_DROPPED)
         yield Step("口頭意見陳述の期日の指定", links=links, button=_button(progress, appeal, EventKind.ORAL_SET))
 
 
-def after_the_report(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+def after_the_report(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """The duties are those of the 審査会, so they hold up neither the ruling nor the closing."""
     for kind in BY_THE_BOARD:
-        if event := last_of(related_rows.of(appeal, "appeal_events"), kind):
+        if event := last_of(prefetches.of(appeal, "appeal_events"), kind):
             yield Step(str(kind.label), done=True, note=day_text(event.happened_on))
         elif not progress.is_closed:
             note = "審査会が行います（行政不服審査法第79条、第81条第3項）。"
             yield Step(str(kind.label), optional=True, note=note, links=_link(progress, appeal, kind))
 
 
-def _link(progress: Progress, appeal: Appeal, kind: EventKind, label: str = "") -> list[Link]:
+def _link(progress: RequestProgress, appeal: Appeal, kind: EventKind, label: str = "") -> list[StepLink]:
     links = progress.links(label or EVENT_WORDS[kind].button, "record_appeal_event", appeal.pk)
-    return [Link(link.label, f"{link.url}?kind={kind}") for link in links]
+    return [StepLink(link.label, f"{link.url}?kind={kind}") for link in links]
 
 
-def _button(progress: Progress, appeal: Appeal, kind: EventKind, label: str = "") -> Button | None:
+def _button(progress: RequestProgress, appeal: Appeal, kind: EventKind, label: str = "") -> Button | None:
     return next((Button(link.label, link.url) for link in _link(progress, appeal, kind, label)), None)

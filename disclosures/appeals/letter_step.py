@@ -5,14 +5,14 @@ from typing import Any
 from django.db import transaction
 from django.forms import BaseForm
 
-from disclosures.appeals import bundles
+from disclosures.appeals import approval_bundles
 from disclosures.appeals.services.redecisions import implied_decision
-from disclosures.desk.letter_step import LetterStep
-from disclosures.letters.gaps import why_barred, why_outdated
-from disclosures.letters.services import drafts, issues, texts
-from disclosures.letters.services.companions import draft_companions
+from disclosures.case_page.letter_step import LetterStep
+from disclosures.letters.services import drafts, encrypted_texts, issuance
+from disclosures.letters.services.bundled_drafts import draft_companions
+from disclosures.letters.validation import why_barred, why_outdated
 from disclosures.models import Letter, LetterKind
-from nerima_core.dispatches.desk import CHANGE
+from nerima_core.dispatches.case_page import CHANGE
 from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.steps import SUBMIT
 
@@ -27,7 +27,11 @@ class AppealLetterStep(LetterStep):
         super().perform(form)
         if _NEXT in self.sent:
             self.desk_url = self._draft_next()
-        elif self.stored and bundles.why_early(self.stored) and (SUBMIT in self.sent or self.mode == Mode.RECORDED):
+        elif (
+            self.stored
+            and approval_bundles.why_early(self.stored)
+            and (SUBMIT in self.sent or self.mode == Mode.RECORDED)
+        ):
             self.desk_url = self.case.get_absolute_url()
 
     def _draft_next(self) -> str:
@@ -35,28 +39,28 @@ class AppealLetterStep(LetterStep):
         letter = self.stored or drafts.draft_letter(
             self.case, about=self.about, paper_day=self.paper_day, actor=self.user
         )
-        issues.require_ready(letter, self.today, self.user)
+        issuance.require_ready(letter, self.today, self.user)
         bundle = draft_companions(letter, actor=self.user)
         if letter == bundle[-1]:
             return ""
         following = bundle[bundle.index(letter) + 1]
         url = f"{self.case.get_absolute_url()}?letter={following.pk}"
-        return url if why_outdated(following, texts.words_of(following)) else f"{url}&{CHANGE}=1"
+        return url if why_outdated(following, encrypted_texts.decrypt_letter(following)) else f"{url}&{CHANGE}=1"
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         context = super().page_context(form)
         letter = self.stored or self.letter
-        if letter is None or self.mode == Mode.NONE or not bundles.is_ahead(letter):
+        if letter is None or self.mode == Mode.NONE or not approval_bundles.is_ahead(letter):
             return context
-        bundle = bundles.bundle_of(letter)
+        bundle = approval_bundles.bundle_of(letter)
         next_kind = bundle[-1].kind if letter != bundle[-1] else _missing_companion(letter)
         return context | {"bundle_size": len(bundle), "next_kind": next_kind and LetterKind(next_kind).label}
 
 
 def _missing_companion(lead: Letter) -> str:
-    kind = bundles.COMPANIONS.get(lead.kind)
+    kind = approval_bundles.COMPANIONS.get(lead.kind)
     if lead.appeal is None or kind is None or why_barred(lead.case, kind):
         return ""
     if kind == LetterKind.DECISION:
         return kind if lead.appeal.new_kind or implied_decision(lead.appeal) else ""
-    return kind if bundles.to_notify(lead.appeal) else ""
+    return kind if approval_bundles.to_notify(lead.appeal) else ""

@@ -3,7 +3,7 @@
 from datetime import date
 from typing import NamedTuple
 
-from disclosures.appeals.decisions import decision_after, latest_day_of
+from disclosures.appeals.current_decision import decision_after, latest_day_of
 from disclosures.appeals.rules import (
     CHANGE_TOLD,
     CONCLUSION_TOLD,
@@ -19,7 +19,7 @@ from disclosures.appeals.rules import (
     overturns,
 )
 from disclosures.appeals.stays import last_stay
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.kinds import RequestKind
 from disclosures.models import AppealParty, EventKind, PartyRole, Ruling
@@ -28,7 +28,7 @@ from nerima_core.common.regime import Regime
 _NOT_UPHELD = (Ruling.INADMISSIBLE, Ruling.REJECTED, Ruling.PARTLY_UPHELD)
 
 
-class Wait(NamedTuple):
+class ThirdPartyPeriod(NamedTuple):
     """A third party's two weeks and notice: after a ruling against them, or after a new decision to disclose."""
 
     since: date
@@ -46,19 +46,19 @@ class Wait(NamedTuple):
         return "法第86条第3項" if self.follows_decision else "法第107条第1項"
 
 
-def wait_of(party: AppealParty) -> Wait | None:
+def wait_of(party: AppealParty) -> ThirdPartyPeriod | None:
     """None where nothing is disclosed against this party."""
     appeal, case = party.appeal, party.appeal.case
     if party.is_requester or not appeal.ruled_on or (case.kind, case.regime) != (RequestKind.DISCLOSURE, Regime.ACT):
         return None
     is_appellant = party.role == PartyRole.APPELLANT
     if appeal.ruling in _NOT_UPHELD if is_appellant else party.opposes and discloses_more(appeal):
-        return Wait(appeal.ruled_on)
+        return ThirdPartyPeriod(appeal.ruled_on)
     # What is left of a disclosure that a third party had narrowed was announced before.
     if _objects(party) and overturns(appeal) and (appeal.ruling == Ruling.UPHELD or discloses_more(appeal)):
         decision = decision_after(appeal)
         if decision.decided_on and decision.kind in SHOWING:
-            return Wait(decision.decided_on, follows_decision=True, not_before=latest_day_of(appeal))
+            return ThirdPartyPeriod(decision.decided_on, follows_decision=True, not_before=latest_day_of(appeal))
     return None
 
 
@@ -121,7 +121,7 @@ def _owed_in_the_hearing(party: AppealParty) -> dict[str, date]:
         return {}
     since = party.joined_on or appeal.filed_on
     found = {DEFENCE_TOLD: since, CONCLUSION_TOLD: party.defence_told_on or since}
-    orders = [one for one in related_rows.of(appeal, "appeal_events") if one.kind == EventKind.ORDER]
+    orders = [one for one in prefetches.of(appeal, "appeal_events") if one.kind == EventKind.ORDER]
     if party.role == PartyRole.APPELLANT and orders:
         found = {ORDER_TOLD: orders[-1].happened_on} | found
     return {name: day for name, day in found.items() if appeal.ruled_on is None or getattr(party, name)}

@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from disclosures.models import Appeal
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from registry.records.surveys.services.campaigns import tell_department
 

@@ -4,10 +4,10 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from operator import itemgetter
 
-from disclosures.appeals import verdicts
-from disclosures.appeals.decisions import changes_by, result_words
+from disclosures.appeals import part_rulings
+from disclosures.appeals.current_decision import changes_by, result_words
 from disclosures.appeals.rules import as_ruled, overturns, parties_of
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.kinds import RequestKind
 from disclosures.models import ENDINGS, Appeal, EventKind, Ruling
 from nerima_core.common.wareki import format_date
@@ -61,7 +61,7 @@ def _course(appeal: Appeal) -> Iterator[tuple[date, str]]:
     parties = parties_of(appeal)
     if defended := [party.defence_told_on for party in parties if party.defence_told_on]:
         yield min(defended), "弁明書を送付した。"
-    for event in related_rows.of(appeal, "appeal_events"):
+    for event in prefetches.of(appeal, "appeal_events"):
         if event.kind in _SENTENCES:
             yield event.happened_on, _SENTENCES[event.kind]
     if concluded := [party.conclusion_told_on for party in parties if party.conclusion_told_on]:
@@ -69,7 +69,7 @@ def _course(appeal: Appeal) -> Iterator[tuple[date, str]]:
 
 
 def _submissions(appeal: Appeal) -> Iterator[str]:
-    for event in related_rows.of(appeal, "appeal_events"):
+    for event in prefetches.of(appeal, "appeal_events"):
         if event.kind in _SUBMISSIONS and event.note:
             yield f"・{_SUBMISSIONS[event.kind]}（{format_date(event.happened_on)}）　{event.opened('note')}"
 
@@ -84,7 +84,7 @@ def later_decisions(appeal: Appeal, *, names_parts: bool) -> str:
 
 def _later_decisions(appeal: Appeal, names_parts: bool) -> Iterator[str]:
     revised = {appeal.filed_against_id or appeal.outcome_id}
-    for outcome in related_rows.standing(appeal.case, "outcomes"):
+    for outcome in prefetches.standing(appeal.case, "outcomes"):
         if outcome.earlier_id not in revised or outcome.kind in ENDINGS:
             continue
         revised.add(outcome.pk)
@@ -103,8 +103,8 @@ def _upheld_decision(appeal: Appeal) -> str:
         return ""
     if appeal.ruling == Ruling.REJECTED:
         return "審査請求に係る決定"
-    opened = verdicts.opened_in(appeal, verdicts.RULED)
-    if appeal.ruling != Ruling.PARTLY_UPHELD and not (opened and verdicts.parts_left(appeal, opened)):
+    opened = part_rulings.opened_in(appeal, part_rulings.RULED)
+    if appeal.ruling != Ruling.PARTLY_UPHELD and not (opened and part_rulings.parts_left(appeal, opened)):
         return ""
     if appeal.case.kind == RequestKind.DISCLOSURE and not appeal.is_by_third_party:
         return "審査請求に係る決定のうち不開示のままとなる部分"

@@ -7,7 +7,7 @@ from disclosures.models import Appeal
 from nerima_core.organization import rules
 from nerima_core.organization.models import Ward
 from nerima_core.organization.services import save_ward
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 
 
 class ReviewBoardMixin(ServiceFormView):

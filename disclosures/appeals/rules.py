@@ -7,8 +7,8 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db.models import Exists, F, OuterRef, Q
 
-from disclosures.cases import related_rows
-from disclosures.cases.holders import Organ
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import Organ
 from disclosures.decisions.outcomes import SHOWING, WITHOUT_DOCUMENTS
 from disclosures.kinds import ACT_BEGINS, RequestKind
 from disclosures.models import (
@@ -52,7 +52,7 @@ DECEASED_PARTY = Q(case__death_known_on__isnull=False, third_party=None, name=""
 
 def objectors(appeal: Appeal) -> list[ThirdParty]:
     """Who sent a 反対意見書 about the data of the appeal, whether or not the decision discloses it."""
-    rows = [row for row in related_rows.standing(appeal.case, "third_parties") if row.opposes]
+    rows = [row for row in prefetches.standing(appeal.case, "third_parties") if row.opposes]
     return [
         row
         for row in rows
@@ -178,7 +178,7 @@ def check_full_grant(case: DisclosureRequest, kind: str, decided_on: date, organ
     """A 不作為 that was upheld without the 審査会 binds the decision of its 実施機関. Raises ValidationError."""
     if kind in (OutcomeKind.FULL, OutcomeKind.ACCEPTED):
         return
-    rows = [one for one in related_rows.standing(case, "appeals") if not (one.outcome_id or one.reported_on)]
+    rows = [one for one in prefetches.standing(case, "appeals") if not (one.outcome_id or one.reported_on)]
     upheld = [one for one in rows if one.ruling == Ruling.UPHELD and one.ruled_on <= decided_on]
     if any(one.organ is None or one.organ in organs for one in upheld):
         raise ValidationError({"kind": FULL_GRANT_ONLY})
@@ -186,7 +186,7 @@ def check_full_grant(case: DisclosureRequest, kind: str, decided_on: date, organ
 
 def parties_of(appeal: Appeal) -> list[AppealParty]:
     """Its parties, the appellant first, each with the appeal and the request at hand."""
-    rows = related_rows.of(appeal, "appeal_parties")
+    rows = prefetches.of(appeal, "appeal_parties")
     for row in rows:
         if row.third_party is not None:
             row.third_party.case = appeal.case
@@ -202,5 +202,5 @@ def first_served(appeal: Appeal) -> AppealParty | None:
 
 def rulings_on(outcome: Outcome) -> list[Appeal]:
     """The appeals against a decision that were ruled upon."""
-    rows = related_rows.standing(outcome.case, "appeals")
+    rows = prefetches.standing(outcome.case, "appeals")
     return [row for row in rows if row.outcome_id == outcome.pk and row.ruled_on]

@@ -11,13 +11,13 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db.models import Model, QuerySet
 
-from disclosures.appeals.decisions import Part, notice_of
+from disclosures.appeals.current_decision import DecryptedPart, notice_of
 from disclosures.appeals.rules import is_won
-from disclosures.cases import related_rows
-from disclosures.cases.holders import Holders
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.cases.services.entries import write
 from disclosures.models import Appeal, DisclosureRequest, Document, Referral, RequestStatus, Withholding
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import Department
 from nerima_core.organization.municipality import organ_name
 
@@ -26,7 +26,7 @@ def redeciding(case: DisclosureRequest) -> Appeal | None:
     """Return the appeal that the requester has won, until the decision after its ruling is made."""
     if case.status != RequestStatus.DECIDED:
         return None
-    for appeal in filter(is_won, related_rows.standing(case, "appeals")):
+    for appeal in filter(is_won, prefetches.standing(case, "appeals")):
         is_made = appeal.new_decided_on or appeal.new_notified_on or notice_of(appeal)
         if appeal.outcome and not appeal.outcome.is_replaced and not is_made:
             return appeal
@@ -44,7 +44,7 @@ def found_documents(appeal: Appeal) -> QuerySet:
 
 
 def editable_documents(case: DisclosureRequest) -> list[Document]:
-    documents = related_rows.standing(case, "documents")
+    documents = prefetches.standing(case, "documents")
     if appeal := redeciding(case):
         return [document for document in documents if document.found_after_id == appeal.pk]
     return [document for document in documents if document.outcome_id is None]
@@ -58,7 +58,7 @@ def decided(referral: Referral) -> QuerySet:
 
 
 def referrals_after(appeal: Appeal) -> list[Referral]:
-    referrals = related_rows.standing(appeal.case, "referrals")
+    referrals = prefetches.standing(appeal.case, "referrals")
     return [referral for referral in referrals if referral.asked_on >= (appeal.ruled_on or date.max)]
 
 
@@ -68,19 +68,19 @@ def awaited_referrals(case: DisclosureRequest) -> list[Referral]:
     return [referral for referral in referrals_after(appeal) if not referral.answered_on] if appeal else []
 
 
-def proposed_parts(appeal: Appeal) -> list[Part]:
+def proposed_parts(appeal: Appeal) -> list[DecryptedPart]:
     """Return what was entered as withheld together with the documents that were found after its ruling."""
     return [
-        Part(document, row.opened("part"), row.ground, row.opened("reason"))
-        for document in related_rows.standing(appeal.case, "documents")
+        DecryptedPart(document, row.opened("part"), row.ground, row.opened("reason"))
+        for document in prefetches.standing(appeal.case, "documents")
         if document.found_after_id == appeal.pk
-        for row in related_rows.of(document, "withholdings")
+        for row in prefetches.of(document, "withholdings")
     ]
 
 
 def require_own_departments(appeal: Appeal, departments: Sequence[Department]) -> None:
     """A ruling binds only the 実施機関 whose decision it has quashed. Raises ValidationError."""
-    holders = Holders(appeal.case)
+    holders = ResponsibleOrgans(appeal.case)
     organ = holders.of_appeal(appeal)[0]
     for department in departments:
         if organ_name(holders.organ_of(department)) != organ_name(organ):

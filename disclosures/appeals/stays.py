@@ -3,7 +3,7 @@
 from datetime import date
 from typing import NamedTuple
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import application_deadline
 from disclosures.models import Appeal, AppealEvent, EventKind, Outcome, Revision
@@ -31,7 +31,7 @@ def stays_in(appeal: Appeal) -> list[Stay]:
     if not appeal.is_by_third_party:
         return []
     found: list[Stay] = []
-    for event in related_rows.of(appeal, "appeal_events"):
+    for event in prefetches.of(appeal, "appeal_events"):
         if event.kind == EventKind.STAY:
             found.append(Stay(event, appeal.ruled_on))
         elif event.kind == EventKind.STAY_LIFTED and found:
@@ -62,14 +62,14 @@ def owes_answer(appeal: Appeal) -> bool:
 
 
 def _since_application(appeal: Appeal) -> list[AppealEvent]:
-    events = [] if appeal.ruled_on else related_rows.of(appeal, "appeal_events")
+    events = [] if appeal.ruled_on else prefetches.of(appeal, "appeal_events")
     positions = [position for position, event in enumerate(events) if event.kind == EventKind.STAY_ASKED]
     return events[positions[-1] :] if positions else []
 
 
 def third_party_appeals(outcome: Outcome) -> list[Appeal]:
     """Those against a decision, or against one that it has replaced: an appeal goes on against the changed decision."""
-    appeals = [one for one in related_rows.standing(outcome.case, "appeals") if one.is_by_third_party]
+    appeals = [one for one in prefetches.standing(outcome.case, "appeals") if one.is_by_third_party]
     keys, earlier = {outcome.pk}, outcome
     while appeals and earlier.earlier and earlier.revision != Revision.SUPPLEMENT:
         earlier = earlier.earlier

@@ -6,33 +6,33 @@ from dataclasses import replace
 from django.urls import reverse
 
 from disclosures.appeals import hearing_steps, searches
-from disclosures.appeals.bundles import LEADS
-from disclosures.appeals.decisions import documents_of, kind_before, notice_of, result_words
+from disclosures.appeals.approval_bundles import LEADS
+from disclosures.appeals.current_decision import documents_of, kind_before, notice_of, result_words
 from disclosures.appeals.notices import owed
-from disclosures.appeals.proceedings import lateness, open_order, pending, why_moot
+from disclosures.appeals.pending_events import AppealWait, Expected, paper_stages, public_notice_wait, waits_of
+from disclosures.appeals.procedure_warnings import lateness, open_order, pending, why_moot
 from disclosures.appeals.rules import NOTICES, as_ruled, not_carried_out, overturns
 from disclosures.appeals.stays import last_stay, open_application
-from disclosures.appeals.waits import AppealWait, Expected, paper_stages, public_notice_wait, waits_of
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
+from disclosures.cases.steps.before_decision import awaiting_answers
 from disclosures.cases.steps.codes import StepCode
-from disclosures.cases.steps.handling import awaiting_answers
-from disclosures.cases.steps.progress import Progress, day_text
+from disclosures.cases.steps.progress import RequestProgress, day_text
 from disclosures.kinds import RequestKind
-from disclosures.letters.gaps import why_barred
 from disclosures.letters.subjects import PARTY_LETTERS, REPEATED, Subject
+from disclosures.letters.validation import why_barred
 from disclosures.models import Appeal, AppealParty, Letter, LetterKind, OutcomeKind
 from nerima_core.dispatches.models import UNDELIVERED
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.web.steps import Button, Link, Step, Wait, awaited, current
+from nerima_core.web.steps import Button, PendingEvent, Step, StepLink, blocking_step, current_step
 
 _UNEXAMINED = (OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.DISMISSED)
 _NAMED = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.RULING)
 
 
-def appeals(progress: Progress) -> Iterator[Step]:
+def appeals(progress: RequestProgress) -> Iterator[Step]:
     """Those of each appeal; of several, with its number."""
     courses = [list(_steps(progress, appeal)) for appeal in progress.appeals]
-    next_steps = [current(course) for course in courses]
+    next_steps = [current_step(course) for course in courses]
     has_work = any(step and not step.wait for step in next_steps)
     for number, (course, next_step) in enumerate(zip(courses, next_steps, strict=True), 1):
         gives_way = has_work and next_step is not None and next_step.wait is not None
@@ -41,7 +41,7 @@ def appeals(progress: Progress) -> Iterator[Step]:
             yield replace(_aside(step, gives_way), title=title, code=StepCode.APPEAL)
 
 
-def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+def _steps(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     yield Step(
         "審査請求の受付" if appeal.outcome_id else "不作為についての審査請求の受付",
         done=True,
@@ -59,7 +59,7 @@ def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         yield Step(title, done=True, note=f"{day_text(appeal.ruled_on)}{_effect(appeal)}")
         yield from _after_the_end(progress, appeal)
     elif appeal.draft_ruling:
-        yield from _draft_ruling(progress, appeal, waits=awaited(hearing) is not None)
+        yield from _draft_ruling(progress, appeal, waits=blocking_step(hearing) is not None)
     elif appeal.reported_on or moot:
         links = progress.links("取下げを登録", "withdraw_appeal", appeal.pk) if moot else []
         yield Step("裁決", note=moot, links=links, button=progress.button("裁決を入力", "rule_appeal", appeal.pk))
@@ -78,7 +78,7 @@ def _aside(step: Step, is_aside: bool = True) -> Step:
     return replace(step, optional=True) if is_aside and not step.done else step
 
 
-def _stay(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+def _stay(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     if stay := last_stay(appeal):
         until = f"{day_text(stay.ended_on)}に終了" if stay.ended_on else "停止中"
         links = [] if stay.ended_on else progress.links("解除を登録", "lift_stay", appeal.pk)
@@ -89,10 +89,10 @@ def _stay(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         yield Step("執行停止", optional=True, note="裁決まで開示を止めるときに登録します。", button=button)
 
 
-def _hearing(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+def _hearing(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """Each letter begins from the one before it, so it is not next while that one awaits its 決裁."""
     orders = list(_notices(progress, appeal, LetterKind.ORDER))
-    is_mended = not (orders and open_order(related_rows.of(appeal, "appeal_events")))
+    is_mended = not (orders and open_order(prefetches.of(appeal, "appeal_events")))
     yield from (_aside(step, is_mended) for step in orders)
     yield from _waits(progress, appeal, Expected.CORRECTION)
     defences = [_aside(step, bool(appeal.consulted_on)) for step in _notices(progress, appeal, LetterKind.DEFENCE)]
@@ -105,13 +105,13 @@ def _hearing(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         button = progress.button("経過を登録", "record_appeal_event", appeal.pk)
         yield Step("審理の経過", optional=True, note=note, button=button)
     if appeal.consulted_on or not appeal.ruled_on:
-        yield from (_aside(step, awaited(defences) is not None) for step in _consultation(progress, appeal))
+        yield from (_aside(step, blocking_step(defences) is not None) for step in _consultation(progress, appeal))
     # The Act fixes no order between the 終結 and the 諮問, so it leads only once the ruling is next.
     for step in _notices(progress, appeal, LetterKind.CONCLUSION):
         yield step if step.done else replace(step, optional=not appeal.reported_on, note=waits or step.note)
 
 
-def _waits(progress: Progress, appeal: Appeal, *expected: Expected) -> Iterator[Step]:
+def _waits(progress: RequestProgress, appeal: Appeal, *expected: Expected) -> Iterator[Step]:
     """The office need not wait for a party: a paper that it has begun leads, and then the wait for the 審査会."""
     is_with_board = bool(appeal.consulted_on and not appeal.reported_on)
     for wait in waits_of(appeal, progress.today):
@@ -121,7 +121,7 @@ def _waits(progress: Progress, appeal: Appeal, *expected: Expected) -> Iterator[
             yield _aside(step, has_moved_on and wait.expected is not Expected.REPORT)
 
 
-def _draft_ruling(progress: Progress, appeal: Appeal, *, waits: bool) -> Iterator[Step]:
+def _draft_ruling(progress: RequestProgress, appeal: Appeal, *, waits: bool) -> Iterator[Step]:
     """`waits`: a notice of the hearing has yet to leave, which it cannot after the ruling."""
     links = progress.links("案を修正", "rule_appeal", appeal.pk)
     yield Step("裁決の案の作成", done=True, note="裁決書の決裁の日が、裁決した日になります。", links=links)
@@ -136,7 +136,7 @@ def _draft_ruling(progress: Progress, appeal: Appeal, *, waits: bool) -> Iterato
         yield from _companion(progress, "裁決に基づく決定の通知", subject)
 
 
-def _companion(progress: Progress, title: str, subject: Subject) -> Iterator[Step]:
+def _companion(progress: RequestProgress, title: str, subject: Subject) -> Iterator[Step]:
     """A draft that shares another letter's 決裁 is never the next step before that letter."""
     if draft := progress.letter(subject, PaperStatus.DRAFT):
         note = f"{LetterKind(LEADS[draft.kind]).label}と併せて決裁を受け、その後に発出します。"
@@ -145,7 +145,7 @@ def _companion(progress: Progress, title: str, subject: Subject) -> Iterator[Ste
         )
 
 
-def _after_the_end(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+def _after_the_end(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     links = progress.links("通知日のみ登録", "withdraw_consultation", appeal.pk)
     for subject in progress.subjects(LetterKind.CONSULTATION_DROPPED, appeal=appeal):
         step = progress.letter_step("審査会への諮問の取下げ", subject, told_on=appeal.board_told_on, links=links)
@@ -159,7 +159,7 @@ def _after_the_end(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         yield from _notices(progress, appeal, LetterKind.STAY_ENDED)
 
 
-def _consultation(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+def _consultation(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     is_running = appeal.reported_on is None and appeal.ruled_on is None
     links = progress.links("諮問日のみ登録", "consult_appeal", appeal.pk)
     for subject in progress.subjects(LetterKind.CONSULTATION, appeal=appeal):
@@ -177,7 +177,7 @@ def _consultation(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         yield Step("審査会の答申")
 
 
-def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator[Step]:
+def _notices(progress: RequestProgress, appeal: Appeal, *kinds: LetterKind) -> Iterator[Step]:
     for kind in kinds:
         field = PARTY_LETTERS[kind]
         for subject in progress.subjects(kind, appeal=appeal):
@@ -202,7 +202,7 @@ def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator
                 yield step
 
 
-def _service(progress: Progress, step: Step, letter: Letter | None, party: AppealParty) -> Step:
+def _service(progress: RequestProgress, step: Step, letter: Letter | None, party: AppealParty) -> Step:
     """Return the step of a 裁決書 that has yet to reach the party, by post or by public notice."""
     if letter and letter.stage == UNDELIVERED:
         step = _resending(progress, step, letter, party)
@@ -215,7 +215,7 @@ def _service(progress: Progress, step: Step, letter: Letter | None, party: Appea
     )
 
 
-def _public_notice(progress: Progress, sending: Step, party: AppealParty, wait: AppealWait) -> Step:
+def _public_notice(progress: RequestProgress, sending: Step, party: AppealParty, wait: AppealWait) -> Step:
     if progress.today > wait.until:
         button = progress.button("完了を登録", "complete_public_notice", party.pk)
         return Step(f"公示送達の完了（{party.get_role_display()}）", button=button)
@@ -223,10 +223,10 @@ def _public_notice(progress: Progress, sending: Step, party: AppealParty, wait: 
     button = progress.button("謄本を交付または送付した", "notify_party", party.pk)
     if button and sending.button and not sending.button.post:
         button = replace(button, url=sending.button.url)
-    return Step(sending.title, button=button, wait=Wait(wait.expected.heading, wait.until, facts))
+    return Step(sending.title, button=button, wait=PendingEvent(wait.expected.heading, wait.until, facts))
 
 
-def _resending(progress: Progress, step: Step, letter: Letter, party: AppealParty) -> Step:
+def _resending(progress: RequestProgress, step: Step, letter: Letter, party: AppealParty) -> Step:
     address = ("look_at_requester",) if party.is_requester else ("edit_party_address", party.pk)
     if party.agent_name:
         address = ("edit_party_agent", party.pk)
@@ -240,19 +240,19 @@ def _resending(progress: Progress, step: Step, letter: Letter, party: AppealPart
     return replace(step, note=note, links=links, button=button if "issue_letter" in progress.may else None)
 
 
-def _answers(progress: Progress) -> Iterator[Step]:
+def _answers(progress: RequestProgress) -> Iterator[Step]:
     if referrals := searches.awaited_referrals(progress.case):
-        links = [Link(referral.department.name, referral.get_absolute_url()) for referral in referrals]
+        links = [StepLink(referral.department.name, referral.get_absolute_url()) for referral in referrals]
         step = Step("裁決の後の照会", links=links, due=min(referral.due_on for referral in referrals))
         yield awaiting_answers(progress, step, referrals)
 
 
-def _is_searched(progress: Progress, appeal: Appeal) -> bool:
+def _is_searched(progress: RequestProgress, appeal: Appeal) -> bool:
     is_found = any(document.found_after_id == appeal.pk for document in progress.rows("documents"))
     return is_found or bool(searches.referrals_after(appeal))
 
 
-def _decision_to_enter(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+def _decision_to_enter(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """A quashed decision that named no documents leaves them to be found first."""
     title = "裁決に基づく決定"
     if searches.awaited_referrals(progress.case):
@@ -267,7 +267,7 @@ def _decision_to_enter(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     yield Step(title, button=progress.button("決定を入力", "redecide_appeal", appeal.pk))
 
 
-def _new_decision(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+def _new_decision(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """Where the ruling allows several results, or parts may be withheld, the decision is entered before its letter."""
     if appeal.outcome is None or not overturns(appeal):
         return

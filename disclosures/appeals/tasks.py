@@ -8,9 +8,10 @@ from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from disclosures.appeals import searches
-from disclosures.appeals.deeds import first_deed, next_deed, paper_fields, unsent_notices
+from disclosures.appeals.next_actions import first_deed, next_deed, paper_fields, unsent_notices
 from disclosures.appeals.notices import owed
-from disclosures.appeals.proceedings import open_oral_hearing, owes_forwarding, why_moot
+from disclosures.appeals.pending_events import AppealWait, paper_stages, public_notice_wait, waits_of
+from disclosures.appeals.procedure_warnings import open_oral_hearing, owes_forwarding, why_moot
 from disclosures.appeals.rules import (
     CONCLUSION_TOLD,
     RULING_TOLD,
@@ -20,9 +21,8 @@ from disclosures.appeals.rules import (
     unserved,
 )
 from disclosures.appeals.stays import STAY_DECISIONS, owes_answer
-from disclosures.appeals.waits import AppealWait, paper_stages, public_notice_wait, waits_of
-from disclosures.cases import related_rows
-from disclosures.deadlines.notices import deadline_runs
+from disclosures.cases import prefetches
+from disclosures.deadlines.notice_dates import deadline_runs
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, EventKind, RequestStatus
 from nerima_core.dispatches.models import Approval
 from nerima_core.web.tasks import Priority, Task, TaskSource
@@ -95,14 +95,14 @@ class AppealsUnderWay(TaskSource):
     def tasks(self, items: list[Any]) -> list[Task]:
         # A request that is open again has a decision to make, whatever its appeal waits for.
         begun = [case for case in items if case.has_begun and case.status != RequestStatus.OPEN]
-        related_rows.prefetch(begun, "appeals", "appeal_parties", "appeal_events", "letters", "outcomes")
-        related_rows.prefetch(list(filter(searches.redeciding, begun)), "referrals")
+        prefetches.prefetch(begun, "appeals", "appeal_parties", "appeal_events", "letters", "outcomes")
+        prefetches.prefetch(list(filter(searches.redeciding, begun)), "referrals")
         open_keys = set(open_appeals().filter(case__in=begun).values_list("pk", flat=True))
         fields: dict[DisclosureRequest, dict[str, Any]] = {
             case: {"verb": first_deed(case), "state": ("submitted", "対応中")} for case in items
         }
         for case in begun:
-            appeals = [appeal for appeal in related_rows.standing(case, "appeals") if appeal.pk in open_keys]
+            appeals = [appeal for appeal in prefetches.standing(case, "appeals") if appeal.pk in open_keys]
             fields[case] |= _fields_of_row(case, appeals, self.day)
         return [self.line(case, **fields[case]) for case in items]
 
@@ -145,7 +145,7 @@ def _has_work(appeal: Appeal) -> bool:
     if appeal.ruled_on:
         to_serve = [party for party in parties if RULING_TOLD in owed(party) and not party.ruling_told_on]
         return not all(map(public_notice_wait, to_serve))
-    events = related_rows.of(appeal, "appeal_events")
+    events = prefetches.of(appeal, "appeal_events")
     unsent = unsent_notices(appeal) - {CONCLUSION_TOLD}
     hearing = open_oral_hearing(events)
     has_duty = owes_forwarding(appeal) or owes_answer(appeal) or (hearing and not hearing.due_on)

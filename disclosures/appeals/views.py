@@ -11,17 +11,17 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from disclosures.appeals import forms, verdicts
-from disclosures.appeals.decisions import Part, changes, new_kind_of, parts_after, result_words
-from disclosures.appeals.effect import effective_on, notice_methods
-from disclosures.appeals.events import EVENT_WORDS
+from disclosures.appeals import forms, part_rulings
+from disclosures.appeals.board_opinions import read_report
+from disclosures.appeals.current_decision import DecryptedPart, changes, new_kind_of, parts_after, result_words
+from disclosures.appeals.effective_dates import effective_on, notice_methods
+from disclosures.appeals.event_labels import EVENT_WORDS
 from disclosures.appeals.notices import owed, wait_of
-from disclosures.appeals.proceedings import lateness, omissions, pending, why_moot
-from disclosures.appeals.reports import read_report
+from disclosures.appeals.procedure_warnings import lateness, omissions, pending, why_moot
 from disclosures.appeals.review_board import ReviewBoardMixin
 from disclosures.appeals.rules import NOTICES, overturns, parties_of
 from disclosures.appeals.services import course, hearing, parties, public_notices, reversals
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
@@ -33,7 +33,7 @@ from disclosures.requesters.views.guarding import confidential
 from disclosures.requesters.views.reading import opened
 from nerima_core.common.views import download
 from nerima_core.organization.models import User
-from nerima_core.web.refusals import refusals_as_message
+from nerima_core.web.error_handling import errors_to_message
 
 
 @dataclass(frozen=True)
@@ -52,7 +52,7 @@ class ShownDecision:
 
     words: str
     is_editable: bool
-    withheld: list[Part]
+    withheld: list[DecryptedPart]
     newly_shown: list[str]
     newly_withheld: list[str]
 
@@ -79,15 +79,18 @@ class ShownAppeal:
 def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
     """The standing appeals; texts and names for whoever `reads`."""
     found = []
-    for row in related_rows.standing(case, "appeals"):
+    for row in prefetches.standing(case, "appeals"):
         theirs = parties_of(row)
         wait = max(filter(None, map(wait_of, theirs)), default=None)
         earliest = (execution_earliest(policy_of(case), wait.runs_from), wait.article) if wait else None
         shown = [_party(party, reads=reads) for party in theirs]
         warnings = [*filter(None, [lateness(row)]), *([] if row.ruled_on else pending(row, timezone.localdate()))]
-        events = [(one, opened(one, "note", reads=reads)) for one in related_rows.of(row, "appeal_events")]
+        events = [(one, opened(one, "note", reads=reads)) for one in prefetches.of(row, "appeal_events")]
         claim, summary = (opened(row, name, reads=reads) for name in ("claim", "report_summary"))
-        advised, decision = verdicts.opened_names(row, verdicts.REPORTED) if reads else [], _decision(row, reads=reads)
+        advised, decision = (
+            part_rulings.opened_names(row, part_rulings.REPORTED) if reads else [],
+            _decision(row, reads=reads),
+        )
         found.append(ShownAppeal(row, claim, shown, earliest, warnings, events, summary, advised, decision))
     return found
 
@@ -312,7 +315,7 @@ def appeal_report_pdf(request: HttpRequest, pk: int, row: int) -> HttpResponse:
     """答申書のダウンロード. An uploaded PDF is saved, never shown in the browser."""
     case = find_request(request, "appeal_report_pdf", pk)
     appeal: Any = get_object_or_404(case.appeals.standing().exclude(report_file=None), pk=row)
-    with refusals_as_message(request):
+    with errors_to_message(request):
         content = read_report(appeal, appeal.report_file, actor=cast(User, request.user))
         return download(content, f"{case.number}の答申書.pdf", "application/pdf")
     return redirect(case)

@@ -11,10 +11,10 @@ from django.db.models.functions import Coalesce
 from django.db.models.lookups import GreaterThan
 
 from disclosures.appeals.rules import DECEASED_PARTY, NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.decisions.outcomes import ACCEPTING, SHOWING
+from disclosures.execution.corrections_and_suspensions import OWED_BY_DEPARTMENT, OWED_BY_OFFICE
 from disclosures.execution.recipients import untold
-from disclosures.execution.remedies import OWED_BY_DEPARTMENT, OWED_BY_OFFICE
 from disclosures.kinds import ACT_BEGINS, RequestKind
 from disclosures.models import (
     ENDINGS,
@@ -34,7 +34,7 @@ from disclosures.models import (
     RequestStatus,
     Ruling,
 )
-from nerima_core.common.repeated_reads import read_once, remember
+from nerima_core.common.request_cache import remember, request_cached
 
 _WITHDRAWN = Q(status=RequestStatus.WITHDRAWN)
 # 却下 and 取下げ wait for no 補正 and no answer, and none can be registered after them.
@@ -133,7 +133,7 @@ def awaits_execution() -> Exists:
 
 
 def _is_overpaid() -> GreaterThan:
-    """Return the requests that hold more money than their executions cost (disclosures.execution.accounts)."""
+    """Return the requests that hold more money than their executions cost (disclosures.execution.payment_balances)."""
     signed = Case(When(kind=PaymentKind.REFUNDED, then=-F("amount")), default="amount", output_field=IntegerField())
     payments = Payment.objects.standing().filter(case=OuterRef("pk")).exclude(kind=PaymentKind.WAIVED)
     held = payments.order_by().values("case").annotate(total=Sum(signed)).values("total")
@@ -171,16 +171,16 @@ def _point_flags() -> dict[str, Case]:
     return {point.code: Case(When(point.stands(), then=Value(1)), default=Value(0)) for point in POINTS}
 
 
-@read_once
+@request_cached
 def refusals(case: DisclosureRequest) -> list[str]:
     """Why the request cannot be closed yet, each in words; one statement."""
     return _refusals(case, POINTS)
 
 
-@read_once
+@request_cached
 def shown_refusals(case: DisclosureRequest) -> list[str]:
     """Return `refusals` for a page. It leaves out the points for whose model the page has found no row."""
-    found = _refusals(case, [point for point in POINTS if not related_rows.has_none(case, point.model)])
+    found = _refusals(case, [point for point in POINTS if not prefetches.has_none(case, point.model)])
     remember(refusals, found, case)
     return found
 

@@ -8,7 +8,7 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils import timezone
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.forms.parts import RemoveActForm
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.rows import RowFormView
@@ -21,10 +21,10 @@ from disclosures.deadlines.forms.terms import (
     RescheduleForm,
     SettleCorrectionForm,
 )
-from disclosures.deadlines.notices import is_running, open_part_by
+from disclosures.deadlines.notice_dates import is_running, open_part_by
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.renewals import is_renewable
-from disclosures.deadlines.services import corrections, extending, notices
+from disclosures.deadlines.services import corrections, extending, notice_dates
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import Deadline, WrongExtensionDays
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
@@ -59,9 +59,9 @@ def _sending_notes(case: DisclosureRequest, deadline: Deadline, *, runs: bool) -
     if case.is_notice_unsent:
         act = "再延長" if case.earlier_extensions else "延長" if case.extended_on else "期限の特例"
         yield f"{act}の通知が未送付のため、期限は延びていません。"
-    if any(row.is_notice_unsent for row in related_rows.standing(case, "corrections")):
+    if any(row.is_notice_unsent for row in prefetches.standing(case, "corrections")):
         yield "通知が未送付の補正では、期間は止まりません。"
-    outcomes = related_rows.standing(case, "outcomes")
+    outcomes = prefetches.standing(case, "outcomes")
     first_told = min((row.notified_on for row in outcomes if row.notified_on), default=None)
     for row in outcomes:
         last = deadline.part_by if deadline.part_by and row.notified_on == first_told else deadline.day
@@ -73,7 +73,7 @@ def _sending_notes(case: DisclosureRequest, deadline: Deadline, *, runs: bool) -
 
 def corrections_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """補正, with its text for whoever works on the request."""
-    rows = related_rows.standing(case, "corrections")
+    rows = prefetches.standing(case, "corrections")
     reads = bool(rows) and rules.may_on(request.user, "read_request_subject", case)
     return {
         "corrections": [(row, *(row.opened(name) if reads else "" for name in ("text", "wording"))) for row in rows],
@@ -95,7 +95,7 @@ class RescheduleView(RowFormView):
     """Of the `rows` that its route names."""
 
     form_class = RescheduleForm
-    service = notices.reschedule_notice
+    service = notice_dates.reschedule_notice
     heading = "期限・送付日の登録"
     submit_label = "期限・送付日を登録"
     explanation = "{object}　期限を定め直すか、別に作成した通知書を送付した日を登録します。"
@@ -114,7 +114,7 @@ class RescheduleView(RowFormView):
     def get_initial(self) -> dict[str, Any]:
         return {"asked_on": self.today, "due_on": self.object.due_on}
 
-    def perform(self, form: RescheduleForm) -> notices.Question:
+    def perform(self, form: RescheduleForm) -> notice_dates.Question:
         return self.call_service(action=self.url_name, **form.arguments())
 
 

@@ -4,7 +4,7 @@ import json
 from dataclasses import asdict, dataclass, field
 
 from disclosures.models import Referral
-from nerima_core.files.blackout.geometry import Size
+from nerima_core.files.redaction_engine.geometry import Size
 
 
 @dataclass(frozen=True)

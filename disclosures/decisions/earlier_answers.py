@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.models import ENDINGS, Outcome, Referral
 
 
@@ -34,7 +34,7 @@ def earlier_answers(referral: Referral) -> list[Referral]:
 
 def _earlier_decisions(referral: Referral) -> list[Outcome]:
     """Include a decision of the answer's own day only if it was revised, which spares other requests the queries."""
-    outcomes = related_rows.standing(referral.case, "outcomes")
+    outcomes = prefetches.standing(referral.case, "outcomes")
     revised = {row.earlier_id for row in outcomes} | {row.pk for row in outcomes if row.awaits}
     day = referral.answered_on or date.max
     decisions = [row for row in outcomes if row.kind not in ENDINGS]

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import date
 
-from disclosures.cases.holders import Holders
+from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.models import Letter
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
@@ -43,7 +43,7 @@ def named_purposes(letter: Letter) -> str:
     """
     if letter.outcome is None:
         return ""
-    holders = Holders(letter.case)
+    holders = ResponsibleOrgans(letter.case)
     documents = holders.documents_held(letter.outcome, letter.organ, is_overturned=letter.follows_ruling)
     purposes = [document.opened("purpose") for document in documents]
     if not all(purposes):

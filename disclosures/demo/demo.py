@@ -4,7 +4,7 @@ from datetime import date
 from typing import Any
 
 from disclosures.models import CountingPolicy, DayBand, Ground, Phrase, ProofKind, RequesterKind, TermPolicy
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import read_fixture
 from registry.records.demo.demo import DemoWard
 

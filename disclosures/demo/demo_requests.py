@@ -23,7 +23,7 @@ from disclosures.models import (
 )
 from nerima_core.common import fiscal_year
 from nerima_core.common.working_days import is_closed
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.demo import SAMPLE, read_fixture
 from registry.records.demo.demo import DemoWard

@@ -31,7 +31,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.history import bulk
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.periods import in_force
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 
 ACTION = "load_demo"
 KEPT_YEARS = 30  # a sample: no source names the 保存年限 of requests

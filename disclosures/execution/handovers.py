@@ -3,12 +3,12 @@
 from datetime import date
 from typing import NamedTuple
 
-from disclosures.appeals.decisions import first_told_on, in_force
-from disclosures.cases import related_rows
+from disclosures.appeals.current_decision import decision_in_force, first_told_on
+from disclosures.cases import prefetches
 from disclosures.models import Application, DisclosureRequest, Document, Method, Outcome
 from disclosures.redaction.marks import keyed
-from disclosures.redaction.parts import NOT_DISCLOSED, basis_of
-from nerima_core.common.repeated_reads import reading_once
+from disclosures.redaction.withheld_parts import NOT_DISCLOSED, basis_of
+from nerima_core.common.request_cache import request_cache_scope
 
 
 class Disclosed(NamedTuple):
@@ -33,29 +33,29 @@ class Disclosed(NamedTuple):
 
 def document_names(case: DisclosureRequest) -> dict[Document, str]:
     """As the request's page counts them; a title is encrypted."""
-    return {one: f"文書{number}" for number, one in enumerate(related_rows.standing(case, "documents"), 1)}
+    return {one: f"文書{number}" for number, one in enumerate(prefetches.standing(case, "documents"), 1)}
 
 
 def parts_key(document: Document) -> int:
     """Changes with what is withheld of it, and with a ruling until the parts after it are entered."""
-    rows = [one for one in related_rows.standing(document.case, "withholdings") if one.document_id == document.pk]
+    rows = [one for one in prefetches.standing(document.case, "withholdings") if one.document_id == document.pk]
     parts, ruling = [(one.opened("part"), one.ground_id) for one in rows], None
-    if related_rows.standing(document.case, "appeals") and (basis := basis_of(document)).appeal:
+    if prefetches.standing(document.case, "appeals") and (basis := basis_of(document)).appeal:
         parts = [(one.text, one.ground and one.ground.pk) for one in basis.parts]
         ruling = basis.appeal.pk if basis.obstacle else None
     return keyed(document.case.key, "handover", sorted(map(str, parts)), ruling)
 
 
-@reading_once()
+@request_cache_scope()
 def disclosed_by(outcome: Outcome) -> list[Disclosed]:
     """An execution of an earlier release names no documents, and counts for all those of its decision."""
-    case, decision = outcome.case, in_force(outcome)
+    case, decision = outcome.case, decision_in_force(outcome)
     names = {one: name for one, name in document_names(case).items() if one.outcome_id == outcome.pk}
     if not names or not decision.discloses or case.erased_on:
         return []
     since = (decision.appeal and (decision.told_on or decision.appeal.ruled_on)) or date.min
-    rows = related_rows.standing(case, "handovers")
-    unnamed = set(related_rows.standing(case, "executions")) - {row.execution for row in rows}
+    rows = prefetches.standing(case, "handovers")
+    unnamed = set(prefetches.standing(case, "executions")) - {row.execution for row in rows}
     of_all = {row for row in unnamed if row.outcome_id == outcome.pk and row.executed_on >= since}
     rows = [row for row in rows if not (row.execution and row.execution.is_removed)]
     found = []
@@ -73,7 +73,7 @@ def disclosed_by(outcome: Outcome) -> list[Disclosed]:
 
 def told_disclosures(case: DisclosureRequest) -> list[list[Disclosed]]:
     """The documents of each decision that can be carried out."""
-    outcomes = [] if case.lapsed_on else related_rows.standing(case, "outcomes")
+    outcomes = [] if case.lapsed_on else prefetches.standing(case, "outcomes")
     return [disclosed_by(one) for one in outcomes if first_told_on(one)]
 
 
@@ -84,12 +84,10 @@ def documents_left(case: DisclosureRequest) -> list[Disclosed]:
 
 def present_application(outcome: Outcome) -> Application | None:
     """Return the latest 申出 about the decision in force, unless the copies that it asked for have come back."""
-    applications: list[Application] = related_rows.of(outcome, "applications")
+    applications: list[Application] = prefetches.of(outcome, "applications")
     if not applications:
         return None
     latest = applications[-1]
-    appeal = in_force(outcome).appeal
-    is_spent = any(
-        row.returned_on and row.application_id == latest.pk for row in related_rows.of(outcome, "executions")
-    )
+    appeal = decision_in_force(outcome).appeal
+    is_spent = any(row.returned_on and row.application_id == latest.pk for row in prefetches.of(outcome, "executions"))
     return latest if latest.appeal_id == (appeal.pk if appeal else None) and not is_spent else None

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from datetime import date
 
-from disclosures.execution.plans import Plan
-from disclosures.execution.prices import Quantity, handed_quantity
+from disclosures.execution.copy_prices import Quantity, handed_quantity
+from disclosures.execution.handover_plans import Plan
 from disclosures.letters.defaults import notified_postage
 from disclosures.models import Execution, Method, Outcome, Payment
 

@@ -6,10 +6,10 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef, Q
 
-from disclosures.appeals.decisions import decision_after
+from disclosures.appeals.current_decision import decision_after
 from disclosures.appeals.rules import NOT_CLOSED_SINCE, corrects, is_won
-from disclosures.cases import related_rows
-from disclosures.cases.holders import Holders
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.decisions.outcomes import ACCEPTING
 from disclosures.kinds import RequestKind
 from disclosures.models import Appeal, DisclosureRequest, Outcome
@@ -43,9 +43,9 @@ def corrected_on(case: DisclosureRequest) -> date | None:
     """The day of the last decision or ruling to correct; None where nothing is corrected."""
     if case.kind != RequestKind.CORRECTION:
         return None
-    decided = [one.decided_on for one in related_rows.standing(case, "outcomes") if one.kind in ACCEPTING]
+    decided = [one.decided_on for one in prefetches.standing(case, "outcomes") if one.kind in ACCEPTING]
     # Not the last decision alone: what an earlier one has corrected stays corrected.
-    won = filter(is_won, related_rows.standing(case, "appeals"))
+    won = filter(is_won, prefetches.standing(case, "appeals"))
     ruled = [one.ruled_on for one in won if one.ruled_on and decision_after(one).corrects]
     return max([*decided, *ruled], default=None)
 
@@ -65,9 +65,11 @@ def recipients_of(case: DisclosureRequest, day: date) -> Sequence[Recipient]:
 
     Each name comes once, and not if it stands on the request already.
     """
-    referrals = related_rows.standing(case, "referrals")
+    referrals = prefetches.standing(case, "referrals")
     # Where nobody was asked, those who disclosed the data hold it.
-    departments = [row.department for row in referrals if row.is_held] if referrals else Holders(case).departments()
+    departments = (
+        [row.department for row in referrals if row.is_held] if referrals else ResponsibleOrgans(case).departments()
+    )
     if not departments:
         return []
     concerned = of_departments(departments, day)

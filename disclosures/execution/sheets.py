@@ -5,7 +5,7 @@ from datetime import date
 from django.db.models import Q
 from django.utils import timezone
 
-from disclosures.execution.plans import Plan
+from disclosures.execution.handover_plans import Plan
 from disclosures.execution.receipts import paid_for
 from disclosures.letters.facts import senders
 from disclosures.models import Application, DisclosureRequest, Method, Outcome, Payment, PaymentKind

@@ -1,6 +1,6 @@
 """What a department has to do after a decision."""
 
-from disclosures.execution.remedies import OWED_BY_DEPARTMENT, REFERRAL_GRANTED_ON
+from disclosures.execution.corrections_and_suspensions import OWED_BY_DEPARTMENT, REFERRAL_GRANTED_ON
 from disclosures.models import Referral
 from nerima_core.web.tasks import Priority, Task, TaskSource
 

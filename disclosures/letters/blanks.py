@@ -9,19 +9,24 @@ from typing import NamedTuple
 
 from django.core.exceptions import ValidationError
 
-from disclosures.letters.named_blanks import NAMED, Kind
+from disclosures.letters.named_blanks import NAMED, BlankKind
 from nerima_core.common.formfields import ClockField, WholeDateField
 from nerima_core.common.wareki import format_date
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 
 FROM, UNTIL = "から", "まで"
 HOUR = "時"
-UNITS = {Kind.DAYS: "日", Kind.YEN: "円"}
-HELP = {Kind.DAY: "年月日を入力します。", Kind.HOUR: "例：9、8:30、午後5時", Kind.DAYS: "例：3", Kind.YEN: "例：110"}
+UNITS = {BlankKind.DAYS: "日", BlankKind.YEN: "円"}
+HELP = {
+    BlankKind.DAY: "年月日を入力します。",
+    BlankKind.HOUR: "例：9、8:30、午後5時",
+    BlankKind.DAYS: "例：3",
+    BlankKind.YEN: "例：110",
+}
 _WHY_POSTAGE = "通知書の記載事項です（令第24条第1項）。窓口で交付するときは、請求しません。"
 _NUMBERS = {
-    Kind.DAYS: re.compile(r"([0-9]{1,3})(?:日間?)?"),
-    Kind.YEN: re.compile(r"[¥\\]?([0-9]{1,7}|[0-9]{1,3},[0-9]{3})円?"),
+    BlankKind.DAYS: re.compile(r"([0-9]{1,3})(?:日間?)?"),
+    BlankKind.YEN: re.compile(r"[¥\\]?([0-9]{1,7}|[0-9]{1,3},[0-9]{3})円?"),
 }
 _MONTH_DAY = re.compile(r"([0-9]{1,2})[月/.-][0-9]{1,2}(?:日|$|(?=\())")
 # A day without a year that lies less than this behind the letter is a past day, not one of next year.
@@ -42,28 +47,28 @@ class Blank(NamedTuple):
         if self.key:
             return NAMED[self.key].label
         end = "開始" if self.after.removeprefix(HOUR).startswith(FROM) else "終了"
-        if self.kind == Kind.HOUR:
+        if self.kind == BlankKind.HOUR:
             return f"{end}時刻" if self.name == "時間" else f"{self.name}（{end}時刻）"
         if self.after.startswith((FROM, UNTIL)):
-            return f"{self.name}（{end}{'日' if self.kind == Kind.DAY else ''}）"
-        return f"{self.name}（円）" if self.kind == Kind.YEN else self.name
+            return f"{self.name}（{end}{'日' if self.kind == BlankKind.DAY else ''}）"
+        return f"{self.name}（円）" if self.kind == BlankKind.YEN else self.name
 
     @property
-    def kind(self) -> Kind | None:
+    def kind(self) -> BlankKind | None:
         """What it holds; None for free text."""
         if self.key:
             return NAMED[self.key].kind
         if self.after.startswith((FROM, UNTIL)):
-            return Kind.DAY if self.name.endswith(("日", "期間")) else None
+            return BlankKind.DAY if self.name.endswith(("日", "期間")) else None
         if self.after.startswith((HOUR + FROM, HOUR + UNTIL)):
-            return Kind.HOUR
+            return BlankKind.HOUR
         return next((kind for kind, unit in UNITS.items() if self.after.startswith(unit)), None)
 
     @property
     def help_text(self) -> str:
         """For its field."""
         if self.key == "postage":
-            return f"{HELP[Kind.YEN]}。{_WHY_POSTAGE}"
+            return f"{HELP[BlankKind.YEN]}。{_WHY_POSTAGE}"
         return HELP[self.kind] if self.kind else ""
 
 
@@ -84,13 +89,13 @@ def blanks_of(text: str, heading: str = "", keys: Sequence[str] | None = None) -
 def likely_name(blank: Blank) -> str:
     """Return the name that the words around a blank suggest, in a layout or a draft that gives it none."""
     is_start = blank.after.removeprefix(HOUR).startswith(FROM)
-    if blank.kind == Kind.DAY and "実施できる" in blank.name:
+    if blank.kind == BlankKind.DAY and "実施できる" in blank.name:
         return "first_day" if is_start else "last_day"
-    if blank.kind == Kind.HOUR and blank.name.endswith("時間"):
+    if blank.kind == BlankKind.HOUR and blank.name.endswith("時間"):
         return "opens" if is_start else "closes"
-    if blank.kind == Kind.DAYS and "準備に要する日数" in blank.before:
+    if blank.kind == BlankKind.DAYS and "準備に要する日数" in blank.before:
         return "preparation_days"
-    if blank.kind == Kind.YEN and "送付に要する費用" in blank.before:
+    if blank.kind == BlankKind.YEN and "送付に要する費用" in blank.before:
         return "postage"
     return ""
 
@@ -123,29 +128,29 @@ def filled(text: str, values: Sequence[str], keys: Sequence[str] | None = None) 
     )
 
 
-def value_of(kind: Kind, typed: str, paper_day: date, before: str = "") -> str:
+def value_of(kind: BlankKind, typed: str, paper_day: date, before: str = "") -> str:
     """Return what was typed as it is stored: a day or a time in ISO form, or figures. Raises ValidationError."""
     plain = "".join(unicodedata.normalize("NFKC", typed).split()).removesuffix(FROM).removesuffix(UNTIL)
-    if kind == Kind.DAY:
+    if kind == BlankKind.DAY:
         return _day(plain, paper_day).isoformat()
-    if kind == Kind.HOUR:
+    if kind == BlankKind.HOUR:
         return _hour(plain, _half_of_day(before)).isoformat("minutes")
     return _number(plain, kind)
 
 
-def coming_value_of(kind: Kind, typed: str, paper_day: date, before: str = "") -> str:
+def coming_value_of(kind: BlankKind, typed: str, paper_day: date, before: str = "") -> str:
     """As `value_of`, but a day before the letter's own is refused."""
     value = value_of(kind, typed, paper_day, before)
-    if kind == Kind.DAY and date.fromisoformat(value) < paper_day:
+    if kind == BlankKind.DAY and date.fromisoformat(value) < paper_day:
         raise ValidationError(f"書類の日付（{format_date(paper_day)}）以後の日を入力してください。")
     return value
 
 
-def spelled(kind: Kind, value: str, before: str = "") -> str:
+def spelled(kind: BlankKind, value: str, before: str = "") -> str:
     """Return a stored value as a letter prints it after the words `before`."""
-    if kind == Kind.DAY:
+    if kind == BlankKind.DAY:
         return format_date(date.fromisoformat(value))
-    if kind != Kind.HOUR:
+    if kind != BlankKind.HOUR:
         return f"{int(value):,}"
     at = time.fromisoformat(value)
     hour = at.hour - 12 if _half_of_day(before) == "午後" and at.hour > 12 else at.hour
@@ -168,7 +173,7 @@ def is_filling_of(line: str, pattern: str) -> bool:
 
 def _behind(blank: Blank, words: str) -> str:
     """A time brings its own 時, since minutes may follow it."""
-    return words.removeprefix(HOUR) if blank.kind == Kind.HOUR else words
+    return words.removeprefix(HOUR) if blank.kind == BlankKind.HOUR else words
 
 
 def _day(text: str, paper_day: date) -> date:
@@ -189,9 +194,11 @@ def _hour(text: str, half: str) -> time:
     return at
 
 
-def _number(text: str, kind: Kind) -> str:
+def _number(text: str, kind: BlankKind) -> str:
     if not (found := _NUMBERS[kind].fullmatch(text)):
-        raise ValidationError(f"{'日数' if kind == Kind.DAYS else '金額'}を、整数で入力してください（{HELP[kind]}）。")
+        raise ValidationError(
+            f"{'日数' if kind == BlankKind.DAYS else '金額'}を、整数で入力してください（{HELP[kind]}）。"
+        )
     return str(int(found[1].replace(",", "")))
 
 
@@ -203,7 +210,7 @@ def _reversed(blanks: Sequence[Blank], values: dict[int, str]) -> Iterator[tuple
         is_end = blank.key in ("last_day", "closes") or blank.before.removeprefix(HOUR).startswith(FROM)
         if not (start and is_end and blanks[place - 1].kind == blank.kind):
             continue
-        if blank.kind == Kind.DAY and end < start:
-            yield place, f"開始の日（{spelled(Kind.DAY, start)}）以後の日を入力してください。"
-        if blank.kind == Kind.HOUR and end <= start:
+        if blank.kind == BlankKind.DAY and end < start:
+            yield place, f"開始の日（{spelled(BlankKind.DAY, start)}）以後の日を入力してください。"
+        if blank.kind == BlankKind.HOUR and end <= start:
             yield place, "開始の時刻より後の時刻を入力してください。"

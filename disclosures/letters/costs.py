@@ -3,11 +3,11 @@
 from collections.abc import Mapping
 from datetime import date
 
-from disclosures.appeals.decisions import Part, parts_after, parts_before
-from disclosures.cases import related_rows
-from disclosures.cases.holders import is_outside_the_act
+from disclosures.appeals.current_decision import DecryptedPart, parts_after, parts_before
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import is_outside_the_act
+from disclosures.execution.copy_prices import Quantity, cost_of, price_lines, quantity_of, total_of
 from disclosures.execution.handovers import parts_key
-from disclosures.execution.prices import Quantity, cost_of, price_lines, quantity_of, total_of
 from disclosures.execution.services.fees import schedule_on
 from disclosures.letters.guidance import granted_method, guidance_facts
 from disclosures.models import Document, FeeSchedule, Ground, Letter, Method
@@ -20,7 +20,7 @@ def cost_facts(letter: Letter, sheets: Mapping[Document, int | None]) -> dict[st
     quantities = [quantity_of(document, sheets[document]) for document in due]
     has_discs = any(quantity.discs for quantity in quantities)
     facts = {"disc_method": "光ディスクに複写したものの交付または送付" if has_discs else ""}
-    schedule = related_rows.once(letter.case, ("fees", letter.paper_day), lambda: schedule_on(letter.paper_day))
+    schedule = prefetches.once(letter.case, ("fees", letter.paper_day), lambda: schedule_on(letter.paper_day))
     if schedule is None or is_outside_the_act(letter.case, letter.organ):
         facts |= guidance_facts(letter, None)
         return facts | {"copy_cost": f"{municipality.current().name}の条例および規則の定めによります。"}
@@ -41,7 +41,7 @@ def _is_delivered(letter: Letter, document: Document) -> bool:
         return False
     handovers = [
         row
-        for row in related_rows.standing(letter.case, "handovers")
+        for row in prefetches.standing(letter.case, "handovers")
         if row.document_id == document.pk and row.execution and row.execution.method != Method.READING
         if not (row.execution.is_removed or row.execution.returned_on)
     ]
@@ -53,7 +53,7 @@ def _is_delivered(letter: Letter, document: Document) -> bool:
     return _withheld(parts_before(appeal), document) == _withheld(parts_after(appeal), document)
 
 
-def _withheld(parts: list[Part], document: Document) -> set[tuple[str, Ground | None]]:
+def _withheld(parts: list[DecryptedPart], document: Document) -> set[tuple[str, Ground | None]]:
     return {(part.part, part.ground) for part in parts if part.document == document}
 
 

@@ -2,10 +2,10 @@
 
 import re
 
-from disclosures.appeals import verdicts
+from disclosures.appeals import part_rulings
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.models import Letter, LetterKind, Outcome, OutcomeKind, Ruling
-from nerima_core.printing.prose.filling import letters
+from nerima_core.printing.prose.placeholders import alphanumerics
 
 # A withheld part as a line of a reason: 「部分」　条文　理由.
 _PART_LINE = re.compile(r"((?:「.*?」　)?)((?:[^\s。]*第\d+条[^\s。]*　)?)(.*)")
@@ -50,8 +50,10 @@ def without_repeats(reason: str, own: str) -> str:
     lines = [own]
     for line in reason.removeprefix(f"{own}\n").split("\n"):
         part, article, text = _PART_LINE.findall(line)[0]
-        rest = "".join(sentence for sentence in _SENTENCE.findall(text) if letters(sentence) not in letters(own))
-        if part or rest or letters(article) not in letters(own):
+        rest = "".join(
+            sentence for sentence in _SENTENCE.findall(text) if alphanumerics(sentence) not in alphanumerics(own)
+        )
+        if part or rest or alphanumerics(article) not in alphanumerics(own):
             lines.append(f"{part}{article}{rest or '上記の理由による。'}")
     return "\n".join(lines)
 
@@ -67,4 +69,4 @@ def _is_revoked_whole(letter: Letter) -> bool:
     appeal = letter.appeal
     if appeal is None or not letter.follows_ruling or appeal.is_by_third_party:
         return False
-    return appeal.ruling == Ruling.UPHELD and not verdicts.opened_in(appeal, verdicts.RULED)
+    return appeal.ruling == Ruling.UPHELD and not part_rulings.opened_in(appeal, part_rulings.RULED)

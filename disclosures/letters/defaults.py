@@ -4,17 +4,17 @@ import re
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
 
-from disclosures.cases import related_rows
-from disclosures.cases.holders import Holders
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.deadlines.office_days import OfficeDays
-from disclosures.letters import waiting
+from disclosures.letters import objection_period
 from disclosures.letters.blanks import Blank, likely_name
-from disclosures.letters.days import section_of
+from disclosures.letters.date_extraction import section_of
+from disclosures.letters.execution_terms import hours_in
 from disclosures.letters.named_blanks import NAMED
-from disclosures.letters.offer import hours_in
-from disclosures.letters.told import told_by
+from disclosures.letters.notified_values import told_by
 from disclosures.models import ExecutionPolicy, Letter, LetterKind, Outcome, Revision
-from nerima_core.common import counter
+from nerima_core.common import service_counter
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Department
@@ -32,8 +32,8 @@ class Defaults:
 
     def __init__(self, letter: Letter) -> None:
         self.policy = ExecutionPolicy.objects.first() or ExecutionPolicy()
-        self.since = max(letter.paper_day, waiting.first_day(letter) or date.min)
-        documents = related_rows.standing(letter.case, "documents")
+        self.since = max(letter.paper_day, objection_period.first_day(letter) or date.min)
+        documents = prefetches.standing(letter.case, "documents")
         sheets = sum(one.pages or 0 for one in documents if one.outcome_id in (None, letter.outcome_id))
         # What cannot fit this case is asked for, and the answer is not kept for others.
         self.unfit = {"postage"} if sheets > (self.policy.postage_sheets or ExecutionPolicy.USUAL_SHEETS) else set()
@@ -48,7 +48,7 @@ class Defaults:
         if value is not None and name.endswith("_day"):
             return format_date(OfficeDays().open_day(self.since + timedelta(days=value)))
         if not value and name in ("opens", "closes"):
-            return hours_in(counter.given("hours", self.since)).get(name, "")
+            return hours_in(service_counter.given("hours", self.since)).get(name, "")
         return "" if value is None else str(value)
 
     def place(self) -> str:
@@ -57,12 +57,12 @@ class Defaults:
 
 
 def counter_place(day: date) -> str:
-    """A source of `common.counter`."""
+    """A source of `common.service_counter`."""
     return ExecutionPolicy.objects.values_list("place", flat=True).first() or ""
 
 
 def counter_places() -> list[str]:
-    """For `common.counter.PLACE_TRAILS`."""
+    """For `common.service_counter.PLACE_TRAILS`."""
     return list(ExecutionPolicy.history.order_by("history_id").values_list("place", flat=True))
 
 
@@ -100,7 +100,7 @@ def source_of(blanks: Iterable[Blank], fact: str) -> str:
 
 def purposes_of(letter: Letter) -> dict[Department, dict[str, str]]:
     """For each department that holds the letter's data, the purposes of its activities and files, by their names."""
-    holders = Holders(letter.case)
+    holders = ResponsibleOrgans(letter.case)
     found: dict[Department, dict[str, str]] = {}
     own = [one for one in holders.departments() if holders.organ_of(one) == letter.organ]
     # A request keeps the department that had it, while a reorganization moves the registers.
@@ -124,11 +124,11 @@ def earlier_purpose(letter: Letter) -> str:
 
 def notified_postage(outcome: Outcome) -> int | None:
     """What its notice named, which may differ from the setting; None where that is unknown."""
-    return told_by(related_rows.last_issued(outcome.case, LetterKind.DECISION, outcome=outcome)).postage
+    return told_by(prefetches.last_issued(outcome.case, LetterKind.DECISION, outcome=outcome)).postage
 
 
 def _notified(outcome: Outcome, key: str, **writer: Department | None) -> str:
-    return section_of(related_rows.last_issued(outcome.case, LetterKind.DECISION, outcome=outcome, **writer), key)
+    return section_of(prefetches.last_issued(outcome.case, LetterKind.DECISION, outcome=outcome, **writer), key)
 
 
 def likely_purpose(found: Mapping[str, str], about: str) -> str:

@@ -12,29 +12,29 @@ from typing import Any
 
 from django.utils import timezone
 
-from disclosures.appeals import papers
-from disclosures.cases import related_rows
-from disclosures.cases.holders import Holders, is_outside_the_act
+from disclosures.appeals import letter_facts
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import ResponsibleOrgans, is_outside_the_act
 from disclosures.deadlines.renewals import renewal_line
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.purposes import named_purposes
 from disclosures.decisions.services.documents import parts_of
 from disclosures.kinds import ACT_BEGINS
-from disclosures.letters import guidance, revisions, values, waiting
-from disclosures.letters.days import ANNOUNCING
+from disclosures.letters import guidance, objection_period, revisions, values
+from disclosures.letters.date_extraction import ANNOUNCING
 from disclosures.letters.decision_texts import hides_titles
 from disclosures.letters.defaults import earlier_purpose
 from disclosures.letters.facts import Facts, facts_of, senders
-from disclosures.letters.places import PLACES
+from disclosures.letters.placeholders import PLACES
 from disclosures.models import Letter, LetterKind, OutcomeKind, Ruling
-from disclosures.redaction.letters import pages_told
+from disclosures.redaction.page_references import pages_told
 from nerima_core.common.postcodes import without_postal_mark
 from nerima_core.common.regime import Regime
 from nerima_core.printing.catalog import Layout
 from nerima_core.printing.errors import BrokenLayout, NoLayout
 from nerima_core.printing.letterhead import SEAL
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from nerima_core.printing.sheets import layout_on
 
 FAMILY = "letter-"
@@ -92,7 +92,7 @@ def tells_disclosure(letter: Letter) -> bool:
 def choose_code(letter: Letter) -> str:
     """As `code_of`, for a new letter: of two holders in a 部分開示, one may withhold nothing."""
     if letter.kind == LetterKind.DECISION and not letter.follows_ruling and letter.outcome.kind == OutcomeKind.PARTIAL:
-        holders = Holders(letter.case)
+        holders = ResponsibleOrgans(letter.case)
         own = holders.documents_held(letter.outcome, letter.organ)
         if parts_of(letter.case, holders.documents(letter.outcome)) and not parts_of(letter.case, own):
             return decision_code(OutcomeKind.FULL)
@@ -135,21 +135,21 @@ def draft(letter: Letter, person: Mapping[str, str], layout: Layout | None = Non
     facts["documents"] = "" if hides_titles(letter) else facts["documents"]
     if _is_partly_accepted(letter):
         facts |= {"act": f"一部{facts['act']}", "partly": TO_FILL}
-    facts["rebut_by"] = facts["rebut_by"] or papers.usual_reply_day(letter, letter.paper_day)
+    facts["rebut_by"] = facts["rebut_by"] or letter_facts.usual_reply_day(letter, letter.paper_day)
     marks = values.marks_for(facts) | guidance.total_mark(facts)
     words = _compose(layout, shared, facts | marks, has_appeal=owes_advice(letter))
-    papers.copy_served(letter, words["sections"])
+    letter_facts.copy_served(letter, words["sections"])
     if letter.follows_ruling:
         words["lead"] = f"{facts['ruled_on']}にした裁決に基づき、{words['lead']}"
-        papers.add_changes(letter, words["sections"])
+        letter_facts.add_changes(letter, words["sections"])
     revisions.name_earlier(letter, words)
     words["lead"] += renewal_line(letter)
     if pages := pages_told(letter):
         words["marks"] = pages
-    if tells_disclosure(letter) and (first := waiting.first_day(letter)):
+    if tells_disclosure(letter) and (first := objection_period.first_day(letter)):
         for section in words["sections"]:
-            if section["key"] == waiting.EXECUTION:
-                section["text"] += f"\n{waiting.sentence(first)}"
+            if section["key"] == objection_period.EXECUTION:
+                section["text"] += f"\n{objection_period.sentence(first)}"
     if not has_address(letter):
         words |= {"to_postcode": "", "to_address": ""}
     if is_outside_the_act(letter.case, letter.organ):
@@ -187,7 +187,7 @@ def places_of(letter: Letter) -> dict[str, set[str]]:
 
 def offer_wording(letter: Letter) -> str:
     """What the shared texts say under 開示の実施, unfilled."""
-    return str(_layout_for(letter, SHARED).wording["texts"].get(waiting.EXECUTION, ""))
+    return str(_layout_for(letter, SHARED).wording["texts"].get(objection_period.EXECUTION, ""))
 
 
 def counted_from(letter: Letter, words: Words) -> date:
@@ -295,7 +295,7 @@ def _section(spec: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
 
 def _layout_for(letter: Letter, code: str) -> SheetLayout:
     day = layout_day(letter)
-    return related_rows.once(letter.case, (code, day), lambda: _layout(code, day))
+    return prefetches.once(letter.case, (code, day), lambda: _layout(code, day))
 
 
 def _layout(code: str, day: date) -> SheetLayout:

@@ -7,34 +7,34 @@ from collections.abc import Iterable, Mapping
 from copy import copy
 from datetime import date
 
-from disclosures.appeals import agents, papers, recitals
-from disclosures.appeals.decisions import (
+from disclosures.appeals import agents, letter_facts, recitals
+from disclosures.appeals.current_decision import (
     Decision,
+    decision_in_force,
     documents_of,
-    in_force,
     parts_after,
     redecision_appealed,
     revision_during,
 )
 from disclosures.appeals.rules import objectors, parties_of
 from disclosures.appeals.stays import Stay, last_day_to_apply, last_stay, stays_of
-from disclosures.cases import related_rows
-from disclosures.cases.holders import Holders, Organ, is_outside_the_act
-from disclosures.cases.wording import present_subject
-from disclosures.deadlines.notices import TERMS
+from disclosures.cases import prefetches
+from disclosures.cases.current_subject import present_subject
+from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans, is_outside_the_act
+from disclosures.deadlines.notice_dates import TERMS
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of, unextended_deadline_of
 from disclosures.deadlines.terms import application_deadline
 from disclosures.decisions.outcomes import ACCEPTING, is_decided_in_full
 from disclosures.decisions.services.documents import parts_of, undecided_rows
+from disclosures.execution.corrections_and_suspensions import remedied_on
 from disclosures.execution.recipients import corrected_on, untold
-from disclosures.execution.remedies import remedied_on
 from disclosures.kinds import RequestKind
 from disclosures.letters.costs import cost_facts
-from disclosures.letters.days import section_of
+from disclosures.letters.date_extraction import section_of
 from disclosures.letters.decision_texts import absent_line, decision_facts, hides_titles, without_repeats
-from disclosures.letters.places import PLACES
+from disclosures.letters.objection_period import execution_day, first_day, waits_since
+from disclosures.letters.placeholders import PLACES
 from disclosures.letters.revisions import citation
-from disclosures.letters.waiting import execution_day, first_day, waits_since
 from disclosures.models import (
     ENDINGS,
     Appeal,
@@ -54,15 +54,15 @@ from disclosures.models import (
     ThirdParty,
     Withholding,
 )
-from disclosures.redaction.letters import Paged, sheets_of, with_pages
+from disclosures.redaction.page_references import Paged, sheets_of, with_pages
 from nerima_core.common import municipality
 from nerima_core.common.regime import Body, Regime
-from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.request_cache import request_cache_scope
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Assignment, Department, Role
 from nerima_core.organization.municipality import organ_name, signature
-from nerima_core.printing.prose.cleaning import BAR
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.paste_cleanup import BAR
+from nerima_core.printing.prose.placeholders import TO_FILL
 
 Facts = dict[str, str]
 _ACT = "個人情報の保護に関する法律"
@@ -72,10 +72,10 @@ _HEARING_HEADS = {SpecialBasis.EXCEPTION: "同法第86条第2項第1号", Specia
 _OVERTURNED = dict.fromkeys(("reason", "withheld", "special", "special_reason", "decided_on"), "")
 
 
-@reading_once()
+@request_cache_scope()
 def facts_of(letter: Letter, person: Mapping[str, str], *, names_pages: bool = True) -> Facts:
     """Every one of PLACES for a letter on the day of its paper; `person`: PERSON of whoever asks."""
-    case, holders = letter.case, Holders(letter.case)
+    case, holders = letter.case, ResponsibleOrgans(letter.case)
     for row in (letter.outcome, letter.correction, letter.third_party, letter.appeal, letter.party, letter.recipient):
         if row is not None:
             row.case = case
@@ -110,7 +110,7 @@ def last_day_to_apply_on(case: DisclosureRequest, day: date) -> date | None:
 def senders_of(letter: Letter) -> Facts:
     """`senders`, read once for a page."""
     key = letter.organ, letter.paper_day
-    return related_rows.once(letter.case, key, lambda: senders(*key))
+    return prefetches.once(letter.case, key, lambda: senders(*key))
 
 
 def senders(organ: Organ, day: date) -> Facts:
@@ -129,7 +129,7 @@ def senders(organ: Organ, day: date) -> Facts:
     }
 
 
-def _request(letter: Letter, person: Mapping[str, str], holders: Holders) -> Facts:
+def _request(letter: Letter, person: Mapping[str, str], holders: ResponsibleOrgans) -> Facts:
     case = letter.case
     return {
         "name": person.get("name", ""),
@@ -154,16 +154,16 @@ def _request(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fac
     }
 
 
-def _extent(letter: Letter, holders: Holders) -> str:
+def _extent(letter: Letter, holders: ResponsibleOrgans) -> str:
     """A letter speaks only of its writer's share where another body has, or had, a part in the request."""
-    outcomes = related_rows.standing(letter.case, "outcomes")
+    outcomes = prefetches.standing(letter.case, "outcomes")
     is_transferred = letter.case.transferred_from or any(row.kind == OutcomeKind.TRANSFERRED for row in outcomes)
     if is_transferred or holders.of_notices() != [letter.organ]:
         return f"のうち、{organ_name(letter.organ)}が保有する情報について"
     return "について"
 
 
-def _suspension_article(letter: Letter, holders: Holders) -> str:
+def _suspension_article(letter: Letter, holders: ResponsibleOrgans) -> str:
     bodies = {one.body for one in holders.departments() if holders.organ_of(one) == letter.organ} or {Body.ORDINARY}
     medical = f"{_ACT}第125条第3項の規定により読み替えて適用する同法第98条第1項"
     return "\n".join(sorted({medical if body == Body.MEDICAL else f"{_ACT}第98条第1項" for body in bodies}))
@@ -207,7 +207,7 @@ def _execution(letter: Letter) -> Facts:
     }
 
 
-def _decision(letter: Letter, holders: Holders, paged: Paged) -> Facts:
+def _decision(letter: Letter, holders: ResponsibleOrgans, paged: Paged) -> Facts:
     """The writer's documents, what of them is withheld and why; a decision without a reason has theirs."""
     outcome, case = letter.outcome, letter.case
     if outcome is None:
@@ -247,9 +247,7 @@ def _rest(outcome: Outcome) -> str:
     case = outcome.case
     if outcome.earlier_id:
         return ""
-    others = [
-        one for one in related_rows.standing(case, "outcomes") if one.pk != outcome.pk and one.kind not in ENDINGS
-    ]
+    others = [one for one in prefetches.standing(case, "outcomes") if one.pk != outcome.pk and one.kind not in ENDINGS]
     days = dict.fromkeys(_day(one.decided_on) for one in others if not one.earlier_id)
     lines = [f"請求のうち{'、'.join(days)}に決定した部分は、別の通知書のとおりです。"] if days else []
     is_left = case.status == RequestStatus.OPEN and not is_decided_in_full(case)
@@ -288,9 +286,13 @@ def _after_ruling(letter: Letter, paged: Paged) -> Facts:
     return {}
 
 
-def _after_revision(letter: Letter, holders: Holders) -> Facts:
+def _after_revision(letter: Letter, holders: ResponsibleOrgans) -> Facts:
     """The papers of an appeal give the reasons of the decision that holds now. Only a 裁決書 recites it elsewhere."""
-    if letter.appeal is None or letter.kind not in papers.ARGUING or not (revision := revision_during(letter.appeal)):
+    if (
+        letter.appeal is None
+        or letter.kind not in letter_facts.ARGUING
+        or not (revision := revision_during(letter.appeal))
+    ):
         return {}
     revised = copy(letter)
     revised.outcome = revision
@@ -328,10 +330,10 @@ def _recipient(letter: Letter, person: Mapping[str, str]) -> Facts:
         return {}
     owed = [letter.recipient] if letter.recipient else case.recipient_notices.standing().filter(untold())
     names, notices = {one.name for one in owed}, case.letters.issued().filter(kind=LetterKind.DECISION)
-    granted = [one for one in related_rows.standing(case, "outcomes") if one.kind in ACCEPTING and not one.is_replaced]
-    titles = [row.opened("title") for one in granted for row in Holders(case).documents(one)]
+    granted = [one for one in prefetches.standing(case, "outcomes") if one.kind in ACCEPTING and not one.is_replaced]
+    titles = [row.opened("title") for one in granted for row in ResponsibleOrgans(case).documents(one)]
     whole = [one.opened("reason") for one in granted if one.kind == OutcomeKind.ACCEPTED]
-    whole += [one.opened("new_reason") for one in related_rows.standing(case, "appeals") if one.new_kind in ACCEPTING]
+    whole += [one.opened("new_reason") for one in prefetches.standing(case, "appeals") if one.new_kind in ACCEPTING]
     data = case.opened("information") or "、".join(titles)
     return {
         "recipient": names.pop() if len(names) == 1 else "",
@@ -365,11 +367,11 @@ def _third_party(letter: Letter) -> Facts:
 
 def _asked_about(letter: Letter, party: ThirdParty) -> str:
     """As their 意見照会書 named it; the titles of all documents would tell them more."""
-    asked = related_rows.last_issued(letter.case, LetterKind.THIRD_PARTY, third_party=party)
+    asked = prefetches.last_issued(letter.case, LetterKind.THIRD_PARTY, third_party=party)
     return "" if letter.kind == LetterKind.THIRD_PARTY else section_of(asked, "information")
 
 
-def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Facts:
+def _appeal(letter: Letter, person: Mapping[str, str], holders: ResponsibleOrgans) -> Facts:
     appeal, case = letter.appeal, letter.case
     if appeal is None:
         return {}
@@ -400,11 +402,13 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fact
         "consulted_on": _day(appeal.consulted_on),
         "consultation_number": appeal.consultation_number,
         "reported_on": _day(appeal.reported_on),
-        "ruled_on": papers.ruling_day(appeal),
+        "ruled_on": letter_facts.ruling_day(appeal),
         "ruling_reason": appeal.opened("ruling_reason"),
         "execute_on": _day(execution_day(letter, waits_since(letter))),
     }
-    facts |= papers.facts_of(letter, appeal, person) | {"ruling": papers.main_text(appeal, facts["appealed"])}
+    facts |= letter_facts.facts_of(letter, appeal, person) | {
+        "ruling": letter_facts.main_text(appeal, facts["appealed"])
+    }
     if stay := last_stay(appeal):
         facts |= _stay(letter, appeal, stay)
     if letter.party is not None and letter.party.name:
@@ -418,7 +422,7 @@ def _stay(letter: Letter, appeal: Appeal, stay: Stay) -> Facts:
     facts = {"stayed_on": _day(stay.order.happened_on), "stay_reason": stay.order.opened("note")}
     if stay.ended_on and appeal.outcome:
         lifted = f"{_day(stay.ended_on)}に執行停止を解除したため。"
-        facts["stay_end"] = lifted if stay.is_lifted else papers.why_ended(appeal)
+        facts["stay_end"] = lifted if stay.is_lifted else letter_facts.why_ended(appeal)
         if all(one.ended_on for one in stays_of(appeal.outcome)):  # another third party's stay may still hold
             facts["resume_on"] = _day(max(stay.ended_on, first_day(letter) or date.min))
         last = None if letter.is_to_third_party else last_day_to_apply(appeal.outcome, stay.ended_on)
@@ -441,7 +445,7 @@ def _appealed(letter: Letter) -> str:
         return f"{request}に係る不作為"
     decision = redecision_appealed(letter.appeal) or Decision(outcome, outcome.kind, outcome.decided_on, None)
     first = letter.appeal.filed_against
-    changed = f"{citation(in_force(first), letter.organ)}を変更した" if first else ""
+    changed = f"{citation(decision_in_force(first), letter.organ)}を変更した" if first else ""
     return f"{request}に対する{changed}{citation(decision, letter.organ)}"
 
 
@@ -450,7 +454,7 @@ def _attachments(appeal: Appeal) -> str:
     names += ["決定通知書"] if appeal.outcome_id else []
     names += ["反対意見書"] if objectors(appeal) else []
     names += ["弁明書"] if any(one.defence_told_on for one in parties_of(appeal)) else []
-    received = {one.kind for one in related_rows.of(appeal, "appeal_events")}
+    received = {one.kind for one in prefetches.of(appeal, "appeal_events")}
     names += [
         name for kind, name in ((EventKind.REBUTTAL, "反論書"), (EventKind.OPINION, "意見書")) if kind in received
     ]

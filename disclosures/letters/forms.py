@@ -7,21 +7,21 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from disclosures.letters import blanks, sources, values
-from disclosures.letters.carrying import has_own_title
+from disclosures.letters import blanks, fact_snapshots, values
 from disclosures.letters.drafting import Words
 from disclosures.letters.named_blanks import EDITABLE
+from disclosures.letters.redraft_merge import has_own_title
 from disclosures.letters.services.drafts import HEAD
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import Subject
 from disclosures.models import Letter
 from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
 from nerima_core.printing.letterhead import SEALS
-from nerima_core.printing.prose.cleaning import BAR, clean
-from nerima_core.printing.prose.filling import TO_FILL
-from nerima_core.web.conditional import ConditionalForm
-from nerima_core.web.forms import CaseForm, LockedForm, area, day_box, text_box
+from nerima_core.printing.prose.paste_cleanup import BAR, clean
+from nerima_core.printing.prose.placeholders import TO_FILL
+from nerima_core.web.conditional_forms import ConditionalForm
+from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field, textarea_widget
 
 _EXECUTION = "text_execution"
 _VALUE_LENGTH = 40
@@ -29,11 +29,11 @@ VALUE = "value_"  # before the name of a stored value, in the name of its field
 CORRECTS = "corrects_"  # before the name of a text's field, in the name of its confirmation
 
 
-class DraftLetterForm(CaseForm):
+class DraftLetterForm(TwoColumnForm):
     """通知書等の作成."""
 
     about = forms.ChoiceField(label="種類")
-    paper_day = day_box("書類の日付", help_text="発出する日です。後で変更できます。")
+    paper_day = date_field("書類の日付", help_text="発出する日です。後で変更できます。")
 
     def __init__(self, *args: Any, subjects: Sequence[Subject], **kwargs: Any) -> None:
         """`subjects`: what the request as it stands has to tell."""
@@ -48,16 +48,16 @@ class LetterForm(ConditionalForm):
     number = forms.CharField(
         label="文書番号", max_length=40, required=False, help_text="発出するまでに入力します。例：6総第123号"
     )
-    paper_day = day_box("書類の日付", help_text="発出する日です。")
+    paper_day = date_field("書類の日付", help_text="発出する日です。")
     title = forms.CharField(
         label="標題", max_length=120, required=False, help_text="様式から標題を作成できなかったため、入力します。"
     )
     to_name = forms.CharField(label="宛名", max_length=200, help_text="敬称も入力します。")
     to_postcode = forms.CharField(label="郵便番号", max_length=10, required=False)
-    to_address = forms.CharField(label="住所", required=False, max_length=400, widget=area(2))
+    to_address = forms.CharField(label="住所", required=False, max_length=400, widget=textarea_widget(2))
     issuer = forms.CharField(label="発出者", max_length=100, help_text="決定をした実施機関です。")
     seal = forms.ChoiceField(label="公印", required=False, choices=SEALS)
-    lead = text_box("前文", validators=[long_text])
+    lead = textarea_field("前文", validators=[long_text])
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(
@@ -77,10 +77,10 @@ class LetterForm(ConditionalForm):
         self.words = words
         self.entered: dict[str, str] = {}
         self.keys = [section["key"] for section in words["sections"]]
-        correctable = sources.correctable_sections(words) if is_replacement else set()
+        correctable = fact_snapshots.correctable_sections(words) if is_replacement else set()
         for section in words["sections"]:
             columns = section["columns"]
-            self.fields[f"text_{section['key']}"] = text_box(
+            self.fields[f"text_{section['key']}"] = textarea_field(
                 section["heading"],
                 min(max(3, len(section["text"]) // 25 + section["text"].count("\n")), 14),
                 required=False,
@@ -197,7 +197,7 @@ class LetterForm(ConditionalForm):
     @classmethod
     def of(cls, letter: Letter) -> dict[str, Any]:
         """What the boxes show; whoever sees them has been written down."""
-        words = words_of(letter)
+        words = decrypt_letter(letter)
         shown = {name: words[name] for name in (*HEAD, "title", "seal")}
         shown |= {f"text_{section['key']}": section["text"] for section in words["sections"]}
         shown |= {VALUE + name: values.spelled_in(words, name) for name in words.get(values.VALUES, {})}
@@ -217,11 +217,13 @@ class LetterForm(ConditionalForm):
         }
 
 
-class IssueLetterForm(LockedForm):
+class IssueLetterForm(TwoColumnLockForm):
     """通知書等の発出: and why words that a third party reads do not tell who asks, if there are such."""
 
     is_harmless = forms.BooleanField(label="上記の語句は、請求者を示すものではない")
-    harmless = text_box("判断の理由", 2, help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。")
+    harmless = textarea_field(
+        "判断の理由", 2, help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。"
+    )
 
     def __init__(self, *args: Any, asks: bool, **kwargs: Any) -> None:
         """`asks`: whether such words were found."""

@@ -3,10 +3,10 @@
 import re
 
 from disclosures.letters.blanks import blanks_of, likely_name
+from disclosures.letters.execution_terms import ITEM_OF
 from disclosures.letters.named_blanks import OFFER
-from disclosures.letters.offer import ITEM_OF
-from nerima_core.printing.parts import Path
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.layout_parts import Path
+from nerima_core.printing.prose.placeholders import TO_FILL
 
 _FIXED_POSTAGE = re.compile(r"送付に要する費用[^、。\n]*?(\d[\d,，]*)円")
 

@@ -8,16 +8,16 @@ from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Value, When
 from django.forms import Field
 from django.urls import reverse
 
-from disclosures.appeals import bundles
-from disclosures.appeals.proceedings import last_day_of_hearing
-from disclosures.cases import last_letter
-from disclosures.deadlines.notices import is_of_revoked_term
+from disclosures.appeals import approval_bundles
+from disclosures.appeals.procedure_warnings import last_day_of_hearing
+from disclosures.cases import closing_on_sending
+from disclosures.deadlines.notice_dates import is_of_revoked_term
 from disclosures.decisions.services.deciding import first_decidable_day
-from disclosures.letters import cautions, sources, typed_texts, visit_days
-from disclosures.letters.gaps import AFTER_LAPSE
-from disclosures.letters.orphans import orphans_among
-from disclosures.letters.services import decisions, deliveries, drafts, issues, texts
+from disclosures.letters import fact_snapshots, layout_omissions, letter_warnings, visit_days
+from disclosures.letters.orphaned_drafts import orphans_among
+from disclosures.letters.services import decisions, deliveries, drafts, encrypted_texts, issuance
 from disclosures.letters.subjects import ABOUT
+from disclosures.letters.validation import AFTER_LAPSE
 from disclosures.models import (
     Appeal,
     AppealEvent,
@@ -33,19 +33,19 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.models.choices import RequestStatus
-from disclosures.redaction.letters import sending_cautions, why_unsendable
+from disclosures.redaction.page_references import sending_cautions, why_unsendable
 from disclosures.requesters.services.people import note_visit
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
 from nerima_core.dispatches.models import Dispatch, Way
-from nerima_core.history.facts import ChangedFact
-from nerima_core.history.writing import Actor
+from nerima_core.history.fact_snapshots import ChangedFact
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.municipality import organ_name
 
 
-@read_once
+@request_cached
 def stored_letter(key: int) -> Letter:
-    """A page that has read the letter already says so with `repeated_reads.remember`."""
+    """A page that has read the letter already says so with `request_cache.remember`."""
     return Letter.objects.select_related("case__key", "organ", *ABOUT).get(pk=key)
 
 
@@ -76,11 +76,11 @@ class Letters(PaperKind):
         return Description(str(row), organ_name(row.organ), row.paper_day, row.number, row.case_id, row.case.key)
 
     def page(self, row: Any, options: Options) -> str:
-        row.opened_words = texts.words_of(row)
-        return finished_page(issues.SHEET, row, row.paper_day)
+        row.opened_words = encrypted_texts.decrypt_letter(row)
+        return finished_page(issuance.SHEET, row, row.paper_day)
 
     def changes(self, row: Letter, dispatch: Dispatch) -> list[ChangedFact]:
-        return [] if row.case.key.erased_at else sources.changes_of(row, texts.words_of(row))
+        return [] if row.case.key.erased_at else fact_snapshots.changes_of(row, encrypted_texts.decrypt_letter(row))
 
     def refresh_url(self, row: Any, dispatch: Dispatch) -> str:
         return reverse(self.refresh_action, args=[row.case_id, row.pk])
@@ -88,26 +88,26 @@ class Letters(PaperKind):
     def changes_since_issue(self, row: Letter) -> list[ChangedFact]:
         if row.case.key.erased_at:
             return []
-        words = texts.words_of(row)
-        return sources.new_addressee(row, words) + sources.new_figures(row, words)
+        words = encrypted_texts.decrypt_letter(row)
+        return fact_snapshots.new_addressee(row, words) + fact_snapshots.new_figures(row, words)
 
     def set_day(self, row: Letter, day: date) -> None:
-        issues.set_day(row, day)
+        issuance.set_day(row, day)
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
-        issues.require_ready(row, on, actor)
+        issuance.require_ready(row, on, actor)
 
     def follow_approval(self, row: Any, dispatch: Dispatch, on: date, actor: Actor) -> bool:
         return decisions.follow_approval(row, dispatch, on, actor)
 
     def bundle(self, row: Letter) -> list[Letter]:
-        return bundles.bundle_of(row)
+        return approval_bundles.bundle_of(row)
 
     def to_submit(self, row: Letter) -> list[Letter]:
-        return bundles.bundle_of(row) if bundles.is_ahead(row) else [row]
+        return approval_bundles.bundle_of(row) if approval_bundles.is_ahead(row) else [row]
 
     def issued_lead(self, row: Letter) -> Dispatch | None:
-        return bundles.issued_lead(row)
+        return approval_bundles.issued_lead(row)
 
     def held_back(self) -> QuerySet:
         served_publicly = AppealEvent.objects.standing().filter(party__isnull=False, party__ruling_told_on=None)
@@ -121,13 +121,13 @@ class Letters(PaperKind):
         note_visit(row.case, purpose=f"{row.get_kind_display()}の決裁", actor=actor)
 
     def cautions(self, row: Any) -> Iterable[str]:
-        words = texts.words_of(row)
-        yield from cautions.warnings_of(row, words)
+        words = encrypted_texts.decrypt_letter(row)
+        yield from letter_warnings.warnings_of(row, words)
         if rule := visit_days.rule_of(row, words):
             yield rule
 
     def layout_use(self, row: Letter, options: Options) -> LayoutUse | None:
-        return typed_texts.layout_use(row)
+        return layout_omissions.layout_use(row)
 
     def case_began_on(self, row: Letter) -> date:
         if row.appeal and row.kind == LetterKind.RULING and (row.appeal.draft_ruling or row.appeal.follows_approval):
@@ -151,10 +151,10 @@ class Letters(PaperKind):
         return sending_cautions(row)
 
     def sending_questions(self, row: Letter, on: date) -> dict[str, Field]:
-        return last_letter.closing_fields(row)
+        return closing_on_sending.closing_fields(row)
 
     def take_sending_answers(self, row: Letter, answers: Mapping[str, Any], on: date, actor: Actor) -> str:
-        return last_letter.close_if_finished(row, answers.get("retention_years"), on, actor)
+        return closing_on_sending.close_if_finished(row, answers.get("retention_years"), on, actor)
 
     def resends_as_new(self, row: Letter) -> bool:
         return not row.is_resent_as_issued

@@ -3,9 +3,9 @@
 import re
 from typing import Any
 
-from disclosures.appeals.decisions import Decision, in_force, notice_of
-from disclosures.cases import related_rows
-from disclosures.cases.holders import Organ
+from disclosures.appeals.current_decision import Decision, decision_in_force, notice_of
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import Organ
 from disclosures.models import Letter, LetterKind, OutcomeKind, Revision
 from nerima_core.common.wareki import format_date
 
@@ -24,7 +24,7 @@ def as_notified(text: str) -> str:
 
 def citation(decision: Decision, organ: Organ) -> str:
     """「令和6年7月1日付けの「部分開示」の決定（令和6年7月1日付け6総第1号で通知）」."""
-    sent = related_rows.issued(decision.outcome.case, LetterKind.DECISION, outcome=decision.outcome, appeal=None)
+    sent = prefetches.issued(decision.outcome.case, LetterKind.DECISION, outcome=decision.outcome, appeal=None)
     own = next((one for one in sent if one.organ in (organ, None)), None)
     notice = notice_of(decision.appeal) if decision.appeal else own
     told = f"（{format_date(notice.paper_day)}付け{notice.number}で通知）" if notice else ""
@@ -38,7 +38,7 @@ def name_earlier(letter: Letter, words: dict[str, Any]) -> None:
     if letter.kind != LetterKind.DECISION or letter.follows_ruling or not (outcome and (earlier := outcome.earlier)):
         return
     earlier.case = case = outcome.case = letter.case
-    first = citation(in_force(earlier), letter.organ)
+    first = citation(decision_in_force(earlier), letter.organ)
     if outcome.kind == OutcomeKind.REVOKED:
         words["form_label"], words["title"] = "", f"{case.get_kind_display()}に対する決定の取消通知書"
         words["lead"] = (

@@ -6,14 +6,14 @@ from dataclasses import dataclass, replace
 from django.db.models import Model
 from django.utils import timezone
 
-from disclosures.appeals import bundles, notices
+from disclosures.appeals import approval_bundles, notices
 from disclosures.appeals import rules as appeal_rules
-from disclosures.cases import related_rows
-from disclosures.cases.holders import Holders, Organ
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans
 from disclosures.deadlines.renewals import renewals_of
 from disclosures.decisions.outcomes import draft_of, outcomes_of, words_of
+from disclosures.execution.corrections_and_suspensions import remedied_on
 from disclosures.execution.recipients import corrected_on
-from disclosures.execution.remedies import remedied_on
 from disclosures.execution.services.third_parties import concerns
 from disclosures.letters.drafting import FAMILY, OWN, RECIPIENT, decision_code
 from disclosures.models import (
@@ -31,7 +31,7 @@ from disclosures.models import (
     ThirdParty,
 )
 from nerima_core.common.regime import Regime
-from nerima_core.common.repeated_reads import read_once, reading_once
+from nerima_core.common.request_cache import request_cache_scope, request_cached
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.organization.municipality import organ_name
@@ -100,14 +100,14 @@ class Subject:
         return is_same and all(getattr(letter, f"{name}_id") == (row and row.pk) for name, row in self.rows.items())
 
 
-@reading_once()
+@request_cache_scope()
 def subjects_of(case: DisclosureRequest, *, with_own: bool = True) -> list[Subject]:
     """What one can write about a request as it stands, in the order of its course; once for each 実施機関."""
     found = [*course_subjects(case), *_by_writer(case, _own() if with_own else [])]
     return [one for one in found if not _is_superseded(case, one)]
 
 
-@reading_once()
+@request_cache_scope()
 def course_subjects(case: DisclosureRequest) -> list[Subject]:
     """Those that are steps of the request, also where they were superseded since."""
     return _by_writer(case, [*_on_the_way(case), *_decided(case), *_complaints(case), *_corrected(case)])
@@ -120,32 +120,32 @@ def _is_superseded(case: DisclosureRequest, subject: Subject) -> bool:
         return appeal.ruled_on is not None and appeal.consulted_on is None
     if subject.kind != LetterKind.DECISION or outcome is None:
         return False
-    further = related_rows.standing(case, "outcomes") if outcome.is_replaced else []
+    further = prefetches.standing(case, "outcomes") if outcome.is_replaced else []
     if any(one.earlier_id == outcome.pk and one.revision != Revision.SUPPLEMENT and one.notified_on for one in further):
         return True
     # The requester's own win leaves a first notice owed that never went out.
     return appeal is None and any(
         appeal_rules.overturns(one) and (one.is_by_third_party or outcome.notified_on)
-        for one in related_rows.standing(case, "appeals")
+        for one in prefetches.standing(case, "appeals")
         if one.outcome_id == outcome.pk and one.organ_id in (None, subject.organ and subject.organ.pk)
     )
 
 
 def letter_of(draft: Outcome | None) -> Letter | None:
     """The letter that goes to 決裁 with the draft of a decision."""
-    letters = related_rows.every(draft.case, "letters") if draft and draft.pk else []
+    letters = prefetches.every(draft.case, "letters") if draft and draft.pk else []
     return next((one for one in letters if one.outcome_id == draft.pk and one.status == PaperStatus.DRAFT), None)
 
 
 def _by_writer(case: DisclosureRequest, subjects: Sequence[Subject]) -> list[Subject]:
-    holders, found = Holders(case), []
+    holders, found = ResponsibleOrgans(case), []
     for subject in subjects:
         organs = _writers(subject, holders)
         found += [replace(subject, organ=organ, is_one_of_several=len(organs) > 1) for organ in organs]
     return found
 
 
-def _writers(subject: Subject, holders: Holders) -> Sequence[Organ]:
+def _writers(subject: Subject, holders: ResponsibleOrgans) -> Sequence[Organ]:
     if subject.appeal is not None:
         return holders.of_appeal(subject.appeal)
     if subject.third_party is not None and subject.third_party.document is not None:
@@ -154,21 +154,21 @@ def _writers(subject: Subject, holders: Holders) -> Sequence[Organ]:
 
 
 def _on_the_way(case: DisclosureRequest) -> Iterator[Subject]:
-    for correction in related_rows.standing(case, "corrections"):
+    for correction in prefetches.standing(case, "corrections"):
         words = f"{format_date(correction.asked_on)}に求めた補正"
         yield Subject(LetterKind.CORRECTION, words, correction=correction)
     if case.extended_on is not None:
         yield Subject(LetterKind.EXTENSION)
     if case.mass_notified_on is not None:
         yield Subject(LetterKind.MASS)
-    for number, party in enumerate(related_rows.standing(case, "third_parties"), 1):
+    for number, party in enumerate(prefetches.standing(case, "third_parties"), 1):
         words = f"第三者{number}、{format_date(party.asked_on)}照会"
         yield Subject(LetterKind.THIRD_PARTY, words, third_party=party)
 
 
 def _decided(case: DisclosureRequest) -> Iterator[Subject]:
-    heard = related_rows.standing(case, "third_parties")
-    decisions = [row for row in related_rows.standing(case, "outcomes") if row.kind not in ENDINGS]
+    heard = prefetches.standing(case, "third_parties")
+    decisions = [row for row in prefetches.standing(case, "outcomes") if row.kind not in ENDINGS]
     for outcome in decisions:
         decided = f"{format_date(outcome.decided_on)}決定"
         yield Subject(LetterKind.DECISION, f"{words_of(outcome)}、{decided}", outcome=outcome)
@@ -183,7 +183,7 @@ def _decided(case: DisclosureRequest) -> Iterator[Subject]:
 
 
 def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
-    for number, appeal in enumerate(related_rows.standing(case, "appeals"), 1):
+    for number, appeal in enumerate(prefetches.standing(case, "appeals"), 1):
         words = f"{number}件目、{format_date(appeal.filed_on)}の審査請求"
         yield Subject(LetterKind.CONSULTATION, words, outcome=appeal.outcome, appeal=appeal)
         if appeal.has_needless_consultation:
@@ -194,7 +194,7 @@ def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
             to = f"{number}件目、関係人{place}：{party.get_role_display()}"
             owed = notices.owed(party)
             for kind, day in PARTY_LETTERS.items():
-                if day in owed or (kind == LetterKind.CONSULTATION_TOLD and bundles.is_notified_ahead(party)):
+                if day in owed or (kind == LetterKind.CONSULTATION_TOLD and approval_bundles.is_notified_ahead(party)):
                     code = _layout_for(kind, party)
                     yield Subject(kind, to, outcome=appeal.outcome, appeal=appeal, party=party, layout_code=code)
         for result in appeal_rules.results_after(appeal):
@@ -216,7 +216,7 @@ def _corrected(case: DisclosureRequest) -> Iterator[Subject]:
             yield Subject(LetterKind.OWN, f"{row.name}への訂正の通知", recipient=row, layout_code=RECIPIENT)
 
 
-@read_once
+@request_cached
 def _own() -> list[Subject]:
     layouts = SheetLayout.objects.as_of(timezone.localdate()).filter(code__startswith=OWN)
     return [Subject(LetterKind.OWN, layout.title, layout_code=layout.code) for layout in layouts]

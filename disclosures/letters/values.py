@@ -2,7 +2,7 @@
 
 `words[VALUES]` holds each by its name, or None while it is unknown. `words[LINES]` holds the lines that print them,
 split at their blanks, so that a value can be changed without a search of the text. A letter of an earlier release has
-neither (disclosures.letters.told).
+neither (disclosures.letters.notified_values).
 """
 
 import re
@@ -14,9 +14,9 @@ from typing import Any
 from django.core.exceptions import ValidationError
 
 from disclosures.letters import blanks
-from disclosures.letters.named_blanks import NAMED, OFFER, Kind
-from nerima_core.printing.prose.cleaning import clean
-from nerima_core.printing.prose.filling import TO_FILL, letters
+from disclosures.letters.named_blanks import NAMED, OFFER, BlankKind
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.placeholders import TO_FILL, alphanumerics
 
 VALUES = "values"
 LINES = "value_lines"
@@ -30,7 +30,7 @@ Words = dict[str, Any]
 
 
 @dataclass
-class Line:
+class LetterLine:
     """A line of the lead or of a section. `fixed` holds the words before, between and after the blanks."""
 
     part: str
@@ -65,8 +65,8 @@ def spelled_in(words: Mapping[str, Any], name: str) -> str:
     return blanks.spelled(NAMED[name].kind, value) if value else ""
 
 
-def lines_of(words: Mapping[str, Any]) -> list[Line]:
-    return [Line(**line) for line in words.get(LINES, [])]
+def lines_of(words: Mapping[str, Any]) -> list[LetterLine]:
+    return [LetterLine(**line) for line in words.get(LINES, [])]
 
 
 def names_in(words: Mapping[str, Any], text: str) -> list[str]:
@@ -81,7 +81,7 @@ def blank_names(words: Mapping[str, Any], text: str) -> list[str] | None:
     lines = {line.text: line for line in lines_of(words)}
     names: list[str] = []
     for text_line in text.splitlines():
-        line = lines.get(text_line, Line("", [text_line], [], []))
+        line = lines.get(text_line, LetterLine("", [text_line], [], []))
         for fixed, name, printed in zip(line.fixed, [*line.names, ""], [*line.printed, ""], strict=True):
             names += [""] * fixed.count(TO_FILL)
             names += [name] * printed.count(TO_FILL)
@@ -151,7 +151,7 @@ def follow_text(words: Words, paper_day: date) -> set[str]:
     found: dict[str, set[str | None]] = {name: set() for name in stored}
     for name in (name for line in kept for name in line.names):
         found[name].add(stored[name])
-    drafted = [Line(**line) for line in words[_DRAFTED] if not any(found[name] for name in line["names"])]
+    drafted = [LetterLine(**line) for line in words[_DRAFTED] if not any(found[name] for name in line["names"])]
     for typed in _retyped_lines(changed + drafted, unclaimed, paper_day):
         for name, before, printed in zip(typed.names, typed.fixed, typed.printed, strict=False):
             found[name].add(_understood(name, printed, before, paper_day))
@@ -187,17 +187,17 @@ def open_names(words: Mapping[str, Any]) -> list[str]:
     return [name for name, printed in pairs if TO_FILL in printed]
 
 
-def _marked_line(part: str, text: str, facts: Mapping[str, str]) -> Line:
+def _marked_line(part: str, text: str, facts: Mapping[str, str]) -> LetterLine:
     pieces = _MARKED.split(text)
-    line = Line(part, pieces[::2], pieces[1::2], [facts[name] or TO_FILL for name in pieces[1::2]])
+    line = LetterLine(part, pieces[::2], pieces[1::2], [facts[name] or TO_FILL for name in pieces[1::2]])
     for place, name in enumerate(line.names):
-        if NAMED[name].kind == Kind.HOUR:  # a time brings its own 時, since minutes may follow it
+        if NAMED[name].kind == BlankKind.HOUR:  # a time brings its own 時, since minutes may follow it
             line.printed[place] += blanks.HOUR
             line.fixed[place + 1] = line.fixed[place + 1].removeprefix(blanks.HOUR)
     return line
 
 
-def _retyped_lines(lines: list[Line], texts: Mapping[str, list[str]], paper_day: date) -> Iterator[Line]:
+def _retyped_lines(lines: list[LetterLine], texts: Mapping[str, list[str]], paper_day: date) -> Iterator[LetterLine]:
     """Yield each of the `texts` that is one of `lines` with something else in its blanks."""
     for part, text_lines in texts.items():
         for text in text_lines:
@@ -207,14 +207,14 @@ def _retyped_lines(lines: list[Line], texts: Mapping[str, list[str]], paper_day:
                 yield best
 
 
-def _retyped(line: Line, text: str, paper_day: date) -> Line:
+def _retyped(line: LetterLine, text: str, paper_day: date) -> LetterLine:
     """Return `text` with those blanks of `line` that still hold a value or are open. Its ending may differ."""
     *leading, ending = line.fixed
     start = "".join(f"{re.escape(words)}(.+?)" for words in leading)
     match = re.fullmatch(f"{start}({re.escape(ending[0])}.*)" if ending else f"{start}()", text)
     if match is None:
-        return Line(line.part, [text], [], [])
-    typed = Line(line.part, [""], [], [])
+        return LetterLine(line.part, [text], [], [])
+    typed = LetterLine(line.part, [""], [], [])
     for words, name, printed in zip(leading, line.names, match.groups(), strict=False):
         typed.fixed[-1] += words
         if printed.removesuffix(blanks.HOUR) == TO_FILL or _understood(name, printed, words, paper_day):
@@ -228,17 +228,17 @@ def _retyped(line: Line, text: str, paper_day: date) -> Line:
 
 
 def _rewritten(
-    line: Line, now: list[Line], before: Mapping[str, str | None], after: Mapping[str, str | None]
+    line: LetterLine, now: list[LetterLine], before: Mapping[str, str | None], after: Mapping[str, str | None]
 ) -> list[str]:
     """A line of nothing but its value is that value's own field, so a change there surprises nobody."""
     known = [name for name in line.names if before[name]]
-    if not letters("".join(line.fixed)):
+    if not alphanumerics("".join(line.fixed)):
         return [name for name in known if not after[name]]
     clauses = {name: clause for present in now for name, clause in present.clauses.items()}
     return [name for name in known if after[name] != before[name] or clauses.get(name) != line.clauses[name]]
 
 
-def _adopt(words: Words, lines: list[Line], name: str, value: str) -> bool:
+def _adopt(words: Words, lines: list[LetterLine], name: str, value: str) -> bool:
     """Make a blank of the place where the text spells `value`, if its section has just one. It is put into `lines`."""
     kind = NAMED[name].kind
     spelled = blanks.spelled(kind, value)
@@ -247,7 +247,7 @@ def _adopt(words: Words, lines: list[Line], name: str, value: str) -> bool:
     known = {line.text: line for line in lines if line.part == part}
     places = []
     for text in _texts(words)[part].splitlines():
-        line = known.get(text, Line(part, [text], [], []))
+        line = known.get(text, LetterLine(part, [text], [], []))
         places += [(line, at, match) for at, fixed in enumerate(line.fixed) for match in pattern.finditer(fixed)]
     if len(places) != 1:
         return False
@@ -279,5 +279,5 @@ def _set_text(words: Words, part: str, text: str) -> None:
             section["text"] = text
 
 
-def _store_lines(words: Words, lines: Iterable[Line]) -> None:
+def _store_lines(words: Words, lines: Iterable[LetterLine]) -> None:
     words[LINES] = [asdict(line) for line in lines]

@@ -10,31 +10,31 @@ from django.utils.decorators import method_decorator
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from disclosures.cases import related_rows
-from disclosures.cases.holders import is_outside_the_act
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import is_outside_the_act
 from disclosures.cases.sheets.request_form import OTHER_FORMS, blank_forms
 from disclosures.cases.special_rules import ASSEMBLY_NOTE
 from disclosures.cases.steps.progress import TO_EDITOR
 from disclosures.cases.views.answering import RequestFormView, admit, find_request, row_of
 from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.execution.services.fees import schedule_on
-from disclosures.letters import cautions, sources
+from disclosures.letters import fact_snapshots, letter_warnings
+from disclosures.letters.current_letter import marks_in
 from disclosures.letters.drafting import Words, tells_disclosure
 from disclosures.letters.forms import DraftLetterForm, IssueLetterForm, LetterForm
-from disclosures.letters.gaps import gaps_of, has_old_layout, why_outdated
-from disclosures.letters.latest import marks_in
 from disclosures.letters.naming import Telling
 from disclosures.letters.paper_kind import LETTERS
-from disclosures.letters.sendings import replaced_by
-from disclosures.letters.services import drafts, issues, texts
+from disclosures.letters.sending_effects import replaced_by
+from disclosures.letters.services import drafts, encrypted_texts, issuance
 from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.sheets.letters import ADDRESS, LETTER
 from disclosures.letters.subjects import subjects_of
+from disclosures.letters.validation import has_old_layout, validation_errors, why_outdated
 from disclosures.models import DisclosureRequest, Letter, LetterKind, RequestStatus
-from disclosures.redaction.letters import sending_cautions, why_unsendable
-from disclosures.requesters.moves import present_addressee
+from disclosures.redaction.page_references import sending_cautions, why_unsendable
+from disclosures.requesters.address_changes import present_addressee
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
-from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.common.request_cache import with_request_cache
 from nerima_core.dispatches.models import Approval, Mode, Status, approval_mode
 from nerima_core.dispatches.numbers import show_last_number
 from nerima_core.dispatches.papers import PaperStatus
@@ -43,11 +43,11 @@ from nerima_core.dispatches.views.mixins import IssueMixin, SubmitMixin
 from nerima_core.organization import rules
 from nerima_core.organization.municipality import organ_name
 from nerima_core.printing import glyphs, output, pdf
-from nerima_core.printing.answering import answer_pdf
 from nerima_core.printing.letterhead import unset_contact
-from nerima_core.web.editing import ActionView, ServiceView
-from nerima_core.web.obstacles import Obstacle
-from nerima_core.web.refusals import refuse_output
+from nerima_core.printing.responses import pdf_response
+from nerima_core.web.blockers import Blocker
+from nerima_core.web.error_handling import refuse_output
+from nerima_core.web.service_views import ActionView, ServiceView
 from nerima_core.web.sheets import sheet_html, sheet_pdf
 from nerima_core.web.word import word_response
 
@@ -57,13 +57,13 @@ _ACTIONS = ["edit_letter", "redraft_letter", "issue_letter", "drop_letter"]
 
 def letters_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """通知書等: each by its kind, its day and its state; what it says is on a page of its own."""
-    letters, marks = related_rows.every(case, "letters"), marks_in(case)
+    letters, marks = prefetches.every(case, "letters"), marks_in(case)
     for letter in letters:
         letter.mark = marks.get(letter.pk, "")
     is_running = rules.may_in_state(request.user, "draft_letter", case.status) and case.status != RequestStatus.CLOSED
     return {
         "letters": letters,
-        "letters_unsent": list(cautions.unsent(case, letters)) if is_running else [],
+        "letters_unsent": list(letter_warnings.unsent(case, letters)) if is_running else [],
         "blank_forms": blank_forms(timezone.localdate()).items(),
     }
 
@@ -90,11 +90,11 @@ class DraftLetterView(RequestFormView):
 
 @confidential
 @require_GET
-@shares_reads
+@with_request_cache
 def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """通知書等: the sheet as it prints, and what keeps a draft from going out."""
     letter = _find(request, "view_letter", pk, number)
-    letter.opened_words, telling = texts.check_letter(letter, purpose="表示", actor=request.user)
+    letter.opened_words, telling = encrypted_texts.check_letter(letter, purpose="表示", actor=request.user)
     is_draft = letter.status == PaperStatus.DRAFT
     context = {
         "case": letter.case,
@@ -102,22 +102,22 @@ def view_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "mark": LETTERS.marks([letter.pk]).get(letter.pk, ""),
         "fragment": sheet_html(LETTER, letter),
         "may": rules.allowed(request.user, _ACTIONS, letter.case) if is_draft else set(),
-        "new_addressee": sources.new_addressee(letter, letter.opened_words),
+        "new_addressee": fact_snapshots.new_addressee(letter, letter.opened_words),
         "unsendable": why_unsendable(letter) if letter.stage == Status.ISSUED else "",
         "sending_cautions": sending_cautions(letter) if letter.stage == Status.ISSUED else [],
-        "new_figures": sources.new_figures(letter, letter.opened_words),
+        "new_figures": fact_snapshots.new_figures(letter, letter.opened_words),
         "enclosure": OTHER_FORMS.get(enclosure_of(letter), ""),
         **(_before_issuing(letter, letter.opened_words, telling) if is_draft else {}),
     }
     return render(request, "disclosures/letter.html", context)
 
 
-def gaps_to_mend(letter: Letter, words: Words) -> list[Obstacle]:
+def gaps_to_mend(letter: Letter, words: Words) -> list[Blocker]:
     """A letter may be approved ahead of the day that it bears."""
     today = timezone.localdate()
     is_ahead = letter.paper_day > today and approval_mode() == Mode.IN_APPLICATION
-    why = issues.why_wrong_day(letter, letter.paper_day if is_ahead else today)
-    return [*gaps_of(letter, words), *([Obstacle.in_field("paper_day", "書類の日付", why)] if why else [])]
+    why = issuance.why_wrong_day(letter, letter.paper_day if is_ahead else today)
+    return [*validation_errors(letter, words), *([Blocker.in_field("paper_day", "書類の日付", why)] if why else [])]
 
 
 def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dict[str, Any]:
@@ -137,7 +137,7 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
         "has_old_layout": has_old_layout(letter, words),
         "telling": telling,
         "notes": notes,
-        "warnings": list(cautions.warnings_of(letter, words)),
+        "warnings": list(letter_warnings.warnings_of(letter, words)),
         "unset": unset_contact(),
     }
 
@@ -166,8 +166,8 @@ def _refusal(request: HttpRequest, letter: Letter, *, is_for_post: bool = False)
     """An issued letter itself is a record and always prints; its label and its enclosure do not."""
     if letter.case.key.erased_at or not (is_for_post or letter.status == PaperStatus.DRAFT):
         return None
-    words = texts.words_of(letter)
-    found = sources.changes_of(letter, words) or sources.new_addressee(letter, words)
+    words = encrypted_texts.decrypt_letter(letter)
+    found = fact_snapshots.changes_of(letter, words) or fact_snapshots.new_addressee(letter, words)
     return refuse_output(request, found, letter.get_absolute_url())
 
 
@@ -178,7 +178,7 @@ def export_letter(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     letter = _find(request, "export_letter", pk, number)
     if refusal := _refusal(request, letter):
         return refusal
-    letter.opened_words = texts.open_letter(letter, purpose="Word出力", actor=request.user)
+    letter.opened_words = encrypted_texts.open_letter(letter, purpose="Word出力", actor=request.user)
     about = {"author": organ_name(letter.organ), "day": letter.paper_day, "number": letter.number}
     return word_response(sheet_html(LETTER, letter), _file_name(letter), **about)
 
@@ -192,14 +192,14 @@ def print_enclosure(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         raise Http404
     if refusal := _refusal(request, letter, is_for_post=True):
         return refusal
-    words = texts.open_letter(letter, purpose="同封する用紙の印刷", actor=request.user)
+    words = encrypted_texts.open_letter(letter, purpose="同封する用紙の印刷", actor=request.user)
 
     def printed(allow_missing: bool) -> bytes:
         fragments = output.checked([enclosure_html(letter, words)], allow_missing=allow_missing)
         return pdf.render(fragments, title=OTHER_FORMS[kind])
 
     name = f"{_file_name(letter)}-{kind}"
-    return answer_pdf(request, printed, name=name, record=letter, back=letter.get_absolute_url())
+    return pdf_response(request, printed, name=name, record=letter, back=letter.get_absolute_url())
 
 
 class LetterView(ConfidentialMixin, ServiceView):
@@ -216,7 +216,7 @@ class LetterFormView(LetterView, RequestFormView):
         return self.object.case
 
 
-@method_decorator(shares_reads, name="get")
+@method_decorator(with_request_cache, name="get")
 class EditLetterView(SubmitMixin, LetterFormView):
     paper_kind = Letter.PAPER_KIND
     form_class = LetterForm
@@ -235,7 +235,7 @@ class EditLetterView(SubmitMixin, LetterFormView):
         letter = self.object
         if letter.status != PaperStatus.DRAFT:
             return {}
-        return {"outdated": why_outdated(letter, texts.words_of(letter))}
+        return {"outdated": why_outdated(letter, encrypted_texts.decrypt_letter(letter))}
 
     def get_form(self, form_class: Any = None) -> Any:
         form = super().get_form(form_class)
@@ -244,17 +244,17 @@ class EditLetterView(SubmitMixin, LetterFormView):
 
     def get_form_kwargs(self) -> dict[str, Any]:
         """The look is written down before the boxes are filled."""
-        words = texts.open_letter(self.object, purpose="編集", actor=self.user)
+        words = encrypted_texts.open_letter(self.object, purpose="編集", actor=self.user)
         needed = [gap.field for gap in gaps_to_mend(self.object, words)] if self.then == TO_ISSUE else []
         is_replacement = replaced_by(self.object) is not None
         return super().get_form_kwargs() | {"words": words, "to_fill": needed, "is_replacement": is_replacement}
 
 
-@method_decorator(shares_reads, name="get")
+@method_decorator(with_request_cache, name="get")
 class IssueLetterView(IssueMixin, LetterFormView):
     paper_kind = Letter.PAPER_KIND
     form_class = IssueLetterForm
-    service = issues.issue_letter
+    service = issuance.issue_letter
     heading = "通知書等の発出"
     submit_label = "発出"
     success_message = "発出しました。"
@@ -263,7 +263,7 @@ class IssueLetterView(IssueMixin, LetterFormView):
     @cached_property
     def checked(self) -> tuple[Words, list[Telling]]:
         """The words, and those that may tell a third party who asks; reading them is one look."""
-        return texts.check_letter(self.object, purpose="発出", actor=self.user, is_step=True)
+        return encrypted_texts.check_letter(self.object, purpose="発出", actor=self.user, is_step=True)
 
     def form_options(self) -> dict[str, Any]:
         return {"asks": self.object.is_to_third_party and bool(self.checked[1])}
@@ -297,14 +297,14 @@ class DropLetterView(LetterView, ActionView):
 
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:
-    return row_of(related_rows.every(find_request(request, action, pk), "letters"), number)
+    return row_of(prefetches.every(find_request(request, action, pk), "letters"), number)
 
 
 def _print(request: HttpRequest, letter: Letter, code: str, purpose: str) -> HttpResponse:
-    letter.opened_words = texts.open_letter(letter, purpose=purpose, actor=request.user)
+    letter.opened_words = encrypted_texts.open_letter(letter, purpose=purpose, actor=request.user)
     if code == ADDRESS:
         letter.opened_words |= present_addressee(letter, letter.opened_words)
-        letter.opened_words |= sources.new_cover(letter)
+        letter.opened_words |= fact_snapshots.new_cover(letter)
     return sheet_pdf(request, code, letter, _file_name(letter))
 
 

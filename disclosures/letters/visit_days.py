@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from disclosures.deadlines.office_days import OfficeDays
-from disclosures.letters import offer, values, waiting
+from disclosures.letters import execution_terms, objection_period, values
 from disclosures.letters.drafting import COUNTED_FROM, Words
-from disclosures.letters.told import told_in
+from disclosures.letters.notified_values import told_in
 from disclosures.models import ExecutionPolicy, Letter, LetterKind
 
 _RULE = (
@@ -39,7 +39,7 @@ def time_to_come(first_day: date, paper_day: date) -> timedelta:
 
 def follow_date(letter: Letter, words: Words, since: date, offered: Sequence[date]) -> None:
     """Move the days that a draft `offered` while it was dated `since`, as `_RULE` says."""
-    earliest = max(letter.paper_day, waiting.first_day(letter) or date.min)
+    earliest = max(letter.paper_day, objection_period.first_day(letter) or date.min)
     if not offered or _are_fixed(letter, words):
         first_day = offered[0] if offered else values.day_in(words, "first_day")
         if first_day and first_day < earliest:
@@ -68,5 +68,5 @@ def _replace(words: Words, name: str, old: date, new: date) -> None:
         values.enter(words, name, new.isoformat())
         return
     for section in words["sections"]:
-        if section["key"] == waiting.EXECUTION:
-            section["text"] = offer.with_day(section["text"], name, old, new)
+        if section["key"] == objection_period.EXECUTION:
+            section["text"] = execution_terms.with_day(section["text"], name, old, new)

@@ -19,10 +19,10 @@ from disclosures.models.handling import Document, Outcome
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from nerima_core.common.validators import MAX_REASON, reason_text
 from nerima_core.dispatches.models import POSTAL_WAYS
-from nerima_core.history.keyed_texts import KeyedTextField
+from nerima_core.history.encrypted_texts import KeyedTextField
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import StandingQuerySet
 from nerima_core.history.sealed import SealedField
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 from nerima_core.organization.models import Department
 
 
@@ -39,7 +39,9 @@ class ThirdParty(AboutRequest, TrackedModel):
     basis = models.CharField("開示しようとする根拠", max_length=12, choices=SpecialBasis, blank=True)
     basis_reason = SealedField("その根拠に該当する理由", blank=True, longest=MAX_REASON)
     asked_on = models.DateField("照会した日")
-    is_notice_unsent = models.BooleanField("照会書が未送付", null=True, blank=True)  # disclosures.deadlines.notices
+    is_notice_unsent = models.BooleanField(
+        "照会書が未送付", null=True, blank=True
+    )  # disclosures.deadlines.notice_dates
     due_on = models.DateField("意見書の提出期限")
     answered_on = models.DateField("意見書の届いた日", null=True, blank=True)
     opposes = models.BooleanField("開示に反対", null=True, blank=True)
@@ -48,7 +50,7 @@ class ThirdParty(AboutRequest, TrackedModel):
     told_on = models.DateField("開示決定を通知した日", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "第三者への意見照会"
@@ -87,7 +89,8 @@ class Execution(AboutRequest, TrackedModel):
     )
     identity_proof = models.CharField("本人確認の書類", max_length=12, choices=IdentityProof, blank=True, default="")
     returned_on = models.DateField("返戻日", null=True, blank=True)
-    # Once this is set, `fee`, `waived` and `paid_on` follow the decision's payments (disclosures.execution.accounts).
+    # Once this is set, `fee`, `waived` and `paid_on` follow the decision's payments
+    # (disclosures.execution.payment_balances).
     charge = models.PositiveIntegerField("納付を求めた額（円）", null=True, blank=True)
     fee = models.PositiveIntegerField("費用（円）", default=0)
     waived = models.PositiveIntegerField("費用の減免額（円）", null=True, blank=True)  # `fee` is what is left
@@ -98,7 +101,7 @@ class Execution(AboutRequest, TrackedModel):
     copy_digest = models.CharField("検査した写し（SHA-256）", max_length=64, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "開示の実施"
@@ -109,7 +112,7 @@ class Execution(AboutRequest, TrackedModel):
         return f"{self.case.number}　{self.get_method_display()}"
 
 
-class AppealQuerySet(StandingQuerySet):
+class AppealQuerySet(SoftDeleteQuerySet):
     def redeciding(self) -> Self:
         """Return those that the requester has won, until the decision after the ruling is made.
 
@@ -153,7 +156,7 @@ class Appeal(AboutRequest, TrackedModel):
     report_file = models.ForeignKey(
         "files.StoredFile", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="答申書"
     )
-    # Both are JSON: which withheld parts are to be disclosed (disclosures.appeals.verdicts).
+    # Both are JSON: which withheld parts are to be disclosed (disclosures.appeals.part_rulings).
     report_parts = SealedField("答申が開示すべきとした部分", blank=True, default="", longest=60_000)
     ruling_parts = SealedField("裁決により開示する部分", blank=True, default="", longest=60_000)
     board_told_on = models.DateField("諮問の取下げを通知した日", null=True, blank=True)
@@ -166,7 +169,8 @@ class Appeal(AboutRequest, TrackedModel):
     ruling_reason = SealedField("裁決の理由", blank=True, longest=MAX_REASON)
     departure_reason = SealedField("答申と異なる理由", blank=True, default="", longest=MAX_REASON)
     inaction_finding = models.CharField("不作為についての宣言", max_length=8, choices=Finding, blank=True, default="")
-    # The decision after the ruling. Read it through disclosures.appeals.decisions: a letter alone may tell it too.
+    # The decision after the ruling. Read it through disclosures.appeals.current_decision: a letter alone may tell it
+    # too.
     new_kind = models.CharField("裁決に基づく決定", max_length=20, choices=OutcomeKind, blank=True, default="")
     new_decided_on = models.DateField("裁決に基づく決定をした日", null=True, blank=True)
     new_notified_on = models.DateField("裁決に基づく決定を別の書面で通知した日", null=True, blank=True)
@@ -247,7 +251,7 @@ class AppealParty(AboutRequest, TrackedModel):
     disclosure_told_on = models.DateField("裁決により開示する旨を通知した日", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "審査請求の関係人"
@@ -281,7 +285,7 @@ class RecipientNotice(AboutRequest, TrackedModel):
     needless_reason = KeyedTextField("通知しない理由", blank=True, validators=[reason_text])
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "提供先への通知"

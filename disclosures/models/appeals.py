@@ -10,8 +10,8 @@ from disclosures.models.reference import Ground
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from nerima_core.common.validators import MAX_REASON
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import StandingQuerySet
 from nerima_core.history.sealed import SealedField
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
 class EventKind(models.TextChoices):
@@ -54,7 +54,7 @@ class AppealEvent(AboutRequest, TrackedModel):
     note = SealedField("内容", blank=True, longest=MAX_REASON)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects: ClassVar = StandingQuerySet.as_manager()
+    objects: ClassVar = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "審理の経過"
@@ -83,7 +83,7 @@ class NewWithholding(AboutRequest, TrackedModel):
     reason = SealedField("理由", longest=MAX_REASON)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects: ClassVar = StandingQuerySet.as_manager()
+    objects: ClassVar = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "裁決後の不開示部分"

@@ -9,12 +9,12 @@ from django.db.models import Exists, F, OuterRef, Q
 from disclosures.models.choices import ENDINGS, OutcomeKind, RequestStatus, Revision, SpecialBasis, Unheard
 from disclosures.models.reference import Ground
 from disclosures.models.requests import AboutRequest, DisclosureRequest
-from nerima_core.common.pages import HasPage
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.validators import MAX_REASON, MAX_TEXT
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import StandingQuerySet
 from nerima_core.history.sealed import SealedField
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 from nerima_core.organization.models import Department
 
 
@@ -24,13 +24,15 @@ class RequestCorrection(AboutRequest, TrackedModel):
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="corrections", verbose_name="開示等請求")
     text = SealedField("補正を求める内容", longest=MAX_REASON)
     asked_on = models.DateField("補正を求めた日")
-    is_notice_unsent = models.BooleanField("通知が未送付", null=True, blank=True)  # disclosures.deadlines.notices
+    is_notice_unsent = models.BooleanField("通知が未送付", null=True, blank=True)  # disclosures.deadlines.notice_dates
     due_on = models.DateField("補正の期限", null=True, blank=True)
     corrected_on = models.DateField("補正された日", null=True, blank=True)
-    wording = SealedField("補正後の請求の内容", blank=True, default="", longest=MAX_TEXT)  # disclosures.cases.wording
+    wording = SealedField(
+        "補正後の請求の内容", blank=True, default="", longest=MAX_TEXT
+    )  # disclosures.cases.current_subject
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "補正"
@@ -76,7 +78,7 @@ class Referral(CountedSaves, AboutRequest, TrackedModel, HasPage):
     is_removed = models.BooleanField("取消し", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "所管課への照会"
@@ -123,7 +125,7 @@ class Referral(CountedSaves, AboutRequest, TrackedModel, HasPage):
         return Q(department__in=departments, is_removed=False)
 
 
-class OutcomeQuerySet(StandingQuerySet):
+class OutcomeQuerySet(SoftDeleteQuerySet):
     """Reads of the results."""
 
     def standing(self) -> Self:
@@ -150,7 +152,7 @@ class Outcome(AboutRequest, TrackedModel):
     absent_reason = SealedField("保有していない理由", blank=True, default="", longest=MAX_REASON)
     # Of a 不開示: a title or a number of sheets can give away what is withheld.
     hides_titles = models.BooleanField("文書の件名と枚数を通知しない", default=False)
-    # Of a partial withdrawal (disclosures.cases.wording).
+    # Of a partial withdrawal (disclosures.cases.current_subject).
     remaining = SealedField("取下げ後の請求の内容", blank=True, default="", longest=MAX_REASON)
     # Who decides where no department's answer tells it (disclosures.holders).
     organ = models.ForeignKey(
@@ -238,7 +240,7 @@ class Document(AboutRequest, TrackedModel, HasPage):
     position = models.PositiveSmallIntegerField("並び順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "対象文書"
@@ -274,7 +276,7 @@ class Withholding(AboutRequest, TrackedModel):
     position = models.PositiveSmallIntegerField("並び順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "不開示部分"

@@ -11,11 +11,11 @@ from disclosures.models.redaction import Copy
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from nerima_core.common.validators import MAX_REASON
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import StandingQuerySet
 from nerima_core.history.sealed import SealedField
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
-class HandoverQuerySet(StandingQuerySet):
+class HandoverQuerySet(SoftDeleteQuerySet):
     """Reads of handovers."""
 
     def standing(self) -> Self:

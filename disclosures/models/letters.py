@@ -8,7 +8,7 @@ from disclosures.models.afterwards import Appeal, AppealParty, RecipientNotice, 
 from disclosures.models.handling import Outcome, RequestCorrection
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from nerima_core.dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
-from nerima_core.history.frozen import FrozenOnceIssued
+from nerima_core.history.immutable_rows import FrozenOnceIssued
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.sealed import SealedField
 from nerima_core.organization.models import Department

@@ -7,8 +7,8 @@ from django.db import models
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from nerima_core.common.validators import MAX_REASON
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import StandingQuerySet
 from nerima_core.history.sealed import SealedField
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
 class NoteKind(models.TextChoices):
@@ -34,7 +34,7 @@ class CaseNote(AboutRequest, TrackedModel):
     text = SealedField("内容", longest=MAX_REASON)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects: ClassVar = StandingQuerySet.as_manager()
+    objects: ClassVar = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "対応記録"

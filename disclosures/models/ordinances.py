@@ -7,7 +7,7 @@ from django.core.validators import MaxValueValidator
 from django.db import models
 
 from disclosures.models.dated import Dated
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.periods import in_force
 
@@ -47,7 +47,7 @@ class ClosedDay(Dated):
             raise ValidationError({"is_open": "選択できるのは、12月29日から1月3日までの日です。"})
 
 
-@read_once
+@request_cached
 def closed_days() -> list[ClosedDay]:
     """Those of every time."""
     return list(ClosedDay.objects.all())

@@ -9,7 +9,7 @@ from disclosures.models.choices import Method
 from disclosures.models.handling import Outcome
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
 class Application(AboutRequest, TrackedModel):
@@ -27,7 +27,7 @@ class Application(AboutRequest, TrackedModel):
     copy_cost = models.PositiveIntegerField("写しの作成に要する費用（円）", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects: ClassVar = StandingQuerySet.as_manager()
+    objects: ClassVar = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "実施の申出"
@@ -45,7 +45,7 @@ class PaymentKind(models.TextChoices):
 
 
 class Payment(AboutRequest, TrackedModel):
-    """Money for the copies of a decision was received, waived or refunded (disclosures.execution.accounts)."""
+    """Money for the copies of a decision was received, waived or refunded (disclosures.execution.payment_balances)."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="payments", verbose_name="開示等請求")
     outcome = models.ForeignKey(Outcome, models.PROTECT, related_name="payments", verbose_name="処理の結果")
@@ -64,7 +64,7 @@ class Payment(AboutRequest, TrackedModel):
     discs = models.PositiveIntegerField("光ディスクの枚数", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects: ClassVar = StandingQuerySet.as_manager()
+    objects: ClassVar = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "費用の受領・減免・還付"

@@ -8,9 +8,9 @@ from disclosures.models.reference import ProofKind
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from nerima_core.history.casekeys import CaseKey, WardKeyMissing
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
-from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.optional_encryption import SealableCharField, SealableRow
 from nerima_core.history.sealed import STAND_IN, SealedField
-from nerima_core.history.sealed_rows import SealableCharField, SealableRow
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
 class RequesterIdentity(AboutRequest, TrackedModel):
@@ -104,7 +104,7 @@ class SeenProof(AboutRequest, TrackedModel):
     made_on = models.DateField("書類の作成日", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "確認した書類"

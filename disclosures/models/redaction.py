@@ -12,8 +12,8 @@ from disclosures.models.handling import Document
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from nerima_core.common.validators import MAX_REASON
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import StandingQuerySet
 from nerima_core.history.sealed import SealedField
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
 class Original(AboutRequest, TrackedModel):
@@ -27,7 +27,7 @@ class Original(AboutRequest, TrackedModel):
     page_count = models.PositiveSmallIntegerField("ページ数")
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects: ClassVar = StandingQuerySet.as_manager()
+    objects: ClassVar = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "原本"
@@ -156,7 +156,7 @@ HANDED = Q(execution__is_removed=False) | Q(handovers__execution__is_removed=Fal
 class Copy(AboutRequest, TrackedModel):
     """交付用の写し: one version of a document with the black burnt in.
 
-    It counts only while `fingerprint` is that of the pages, marks and decision (disclosures.redaction.drafts).
+    It counts only while `fingerprint` is that of the pages, marks and decision (disclosures.redaction.copy_status).
     """
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="copies", verbose_name="開示等請求")

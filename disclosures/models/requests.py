@@ -12,13 +12,13 @@ from disclosures.models.choices import ENDINGS, Intake, Method, RequestStatus
 from disclosures.models.policies import TermPolicy
 from disclosures.models.reference import RequesterKind
 from nerima_core.common import fiscal_year, regime
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.expressions import FirstDayOfFiscalYear
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.pages import HasPage
 from nerima_core.common.regime import Regime
 from nerima_core.common.validators import MAX_REASON, MAX_TEXT, reason_text
 from nerima_core.history.casekeys import CaseKey
-from nerima_core.history.keyed_texts import KeyedTextField
+from nerima_core.history.encrypted_texts import KeyedTextField
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
 from nerima_core.history.sealed import HoldsSealed, SealedField
@@ -100,7 +100,7 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
 
     is_statutory_maximum: bool  # annotated by `with_statutory_maximum`
     opened_person: dict[str, str]  # set for a sheet, once the look is logged
-    read_once: dict[object, object] | None = None  # disclosures.cases.related_rows
+    read_once: dict[object, object] | None = None  # disclosures.cases.prefetches
 
     fiscal_year = models.PositiveSmallIntegerField("年度", editable=False)
     serial = models.PositiveIntegerField("受付番号", editable=False)
@@ -131,7 +131,7 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     transferred_on = models.DateField("移送を受けた日", null=True, blank=True)
     authority_lost_on = models.DateField("代理人の資格喪失の届出があった日", null=True, blank=True)
     death_known_on = models.DateField("本人の死亡を確認した日", null=True, blank=True)
-    # Only where no department holds the data (disclosures.execution.remedies).
+    # Only where no department holds the data (disclosures.execution.corrections_and_suspensions).
     remedied_on = models.DateField("訂正または利用停止を実施した日", null=True, blank=True)
     # 法第89条第2項: the fee of the request itself, before its 減免. Null: nobody has recorded one.
     request_fee = models.PositiveIntegerField("手数料（円）", null=True, blank=True)
@@ -150,7 +150,7 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     mass_notified_on = models.DateField("期限の特例を通知した日", null=True, blank=True)
     rest_by = models.DateField("残りの期限", null=True, blank=True)
     mass_reason = KeyedTextField("期限の特例の理由", blank=True, validators=[reason_text])
-    # Both are about the extension or the notice of 84条 (disclosures.deadlines.notices).
+    # Both are about the extension or the notice of 84条 (disclosures.deadlines.notice_dates).
     is_notice_unsent = models.BooleanField("延長・期限の特例の通知が未送付", null=True, blank=True)
     term_entered_on = models.DateField("延長・期限の特例の登録日", null=True, blank=True, editable=False)
     # Follows from the days above and the 補正, and is written with each of them: lists sort by it.

@@ -5,13 +5,13 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.files.kinds import MEGABYTE
 
 MOST_BYTES = 30 * MEGABYTE
 
 
-class RedactionForm(WardForm):
+class RedactionForm(ProjectForm):
     """墨塗りの検査: the PDF to be looked at."""
 
     file = forms.FileField(
@@ -29,7 +29,7 @@ class RedactionForm(WardForm):
         return upload
 
 
-class FlattenForm(WardForm):
+class FlattenForm(ProjectForm):
     """交付用の写しの作成."""
 
     colour = forms.ChoiceField(
@@ -44,7 +44,7 @@ class FlattenForm(WardForm):
     )
 
 
-class ConfirmPagesForm(WardForm):
+class ConfirmPagesForm(ProjectForm):
     """The clerk has looked at every page of the copy."""
 
     pages = forms.MultipleChoiceField(label="確認したページ", required=False, widget=forms.CheckboxSelectMultiple)

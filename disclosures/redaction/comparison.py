@@ -1,7 +1,7 @@
 """原本との照合: what a finished copy shows of the request's withheld words, and what it lacks of its original.
 
-The pixels are compared once, as the copy is burnt (`files.blackout.copies`), and the copy keeps the result. The words
-are looked up in it at every check, so a mark in another document counts at once and nothing is drawn again.
+The pixels are compared once, as the copy is burnt (`files.redaction_engine.burn_in`), and the copy keeps the result.
+The words are looked up in it at every check, so a mark in another document counts at once and nothing is drawn again.
 """
 
 import json
@@ -13,15 +13,22 @@ from disclosures.models import Copy, CopyState, OriginalPage
 from disclosures.redaction import storage
 from disclosures.redaction.marks import MM, Content, core, covers, hidden_words, own_words, pages_of, size_of
 from disclosures.redaction.search import black_boxes
-from nerima_core.files.blackout.characters import PageText, folded
-from nerima_core.files.blackout.copies import Compared
-from nerima_core.files.blackout.geometry import Box, around, turned
-from nerima_core.files.blackout.layout import Layout
-from nerima_core.files.blackout.mentions import Mentions
-from nerima_core.files.blackout.names import is_name_shaped
-from nerima_core.files.blackout.signatures import uncovered_parts
-from nerima_core.files.blackout.suggestions import Kind
-from nerima_core.files.blackout.words import LONGEST_WORD, Hit, near_matches, occurrences, readings, spoken
+from nerima_core.files.redaction_engine.burn_in import Compared
+from nerima_core.files.redaction_engine.characters import PageText, folded
+from nerima_core.files.redaction_engine.geometry import Box, bounding_box, turned
+from nerima_core.files.redaction_engine.indirect_matches import Mentions
+from nerima_core.files.redaction_engine.layout import Layout
+from nerima_core.files.redaction_engine.names import is_name_shaped
+from nerima_core.files.redaction_engine.signatures import uncovered_parts
+from nerima_core.files.redaction_engine.suggestions import SuggestionKind
+from nerima_core.files.redaction_engine.word_search import (
+    LONGEST_WORD,
+    Hit,
+    near_matches,
+    occurrences,
+    readings,
+    spoken,
+)
 
 _OCR_MARGIN = 0.2  # of a recognised character's box, on each side, may hold its neighbour or a rule
 _IN_LINE, _BESIDE = 50 * MM, 10 * MM  # from a name to its seal: along its line, and in any direction
@@ -145,7 +152,7 @@ def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) ->
 
     def place(finding: Finding) -> str:
         page = pages[finding.page]
-        box = turned(around(finding.content.boxes), size_of(page), page.turn)
+        box = turned(bounding_box(finding.content.boxes), size_of(page), page.turn)
         return (
             "全体"
             if finding.content.boxes[0] == (0, 0, *size_of(page))
@@ -199,7 +206,7 @@ def left_legible(
     withheld = [*black, *(box for _, hit in hits for box in hit.boxes)]
     for ink in text.unread:
         if any(_is_beside(ink, box) for box in withheld) and not covers(black, [ink]):
-            yield INK, Content([ink], kind=str(Kind.INK.label))
+            yield INK, Content([ink], kind=str(SuggestionKind.INK.label))
 
 
 def _misread(layout: Layout, words: Sequence[str], own: Collection[str]) -> Iterator[Hit]:

@@ -4,11 +4,11 @@ import json
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.models import DisclosureRequest, Letter, LetterKind
-from disclosures.redaction.letters import TO_AUTHORITIES, quoted_words
+from disclosures.redaction.page_references import TO_AUTHORITIES, quoted_words
 from nerima_core.common.wareki import format_date
-from nerima_core.files.blackout.characters import folded
+from nerima_core.files.redaction_engine.characters import folded
 
 
 class Exposure(NamedTuple):
@@ -48,7 +48,7 @@ def find_in_sent_letters(case: DisclosureRequest) -> Iterator[Exposure]:
     silent = case.documents.standing().filter(outcome__hides_titles=True, outcome__is_draft=False)
     titles = [document.opened("title") for document in silent]
     for letter in letters:
-        words = words_of(letter)
+        words = decrypt_letter(letter)
         found = [word for _section, quoted in quoted_words(letter, words) for word in quoted]
         if not letter.is_to_third_party:  # a third party is heard about the very document
             listed = folded("".join(section["text"] for section in words["sections"] if section["key"] == "documents"))

@@ -6,21 +6,21 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from disclosures.cases.holders import is_outside_the_act
+from disclosures.cases.responsible_organs import is_outside_the_act
 from disclosures.decisions.forms.withholding import GroundChoices
 from disclosures.decisions.services.documents import Held
-from disclosures.letters.reasons import worded
+from disclosures.letters.refusal_reasons import worded
 from disclosures.models import Document, Outcome, Tone
 from disclosures.redaction import handover
 from disclosures.redaction.check_forms import ConfirmPagesForm
 from disclosures.redaction.marks import MM
-from disclosures.redaction.needs import needs_redaction
+from disclosures.redaction.requirements import needs_redaction
 from disclosures.redaction.storage import MOST_BYTES, MOST_PAGES
-from nerima_core.files.blackout.geometry import TURNS, Box
 from nerima_core.files.errors import TooLarge
 from nerima_core.files.kinds import MEGABYTE
-from nerima_core.printing.prose.filling import TO_FILL
-from nerima_core.web.forms import StepForm, text_box
+from nerima_core.files.redaction_engine.geometry import TURNS, Box
+from nerima_core.printing.prose.placeholders import TO_FILL
+from nerima_core.web.forms import StepForm, textarea_field
 
 _GARBLED = "送信された内容を読み取れません。ページを再読込みして、もう一度操作してください。"
 _MOST = 2**62
@@ -83,9 +83,13 @@ class OriginalForm(StepForm):
 class PartForm(StepForm):
     """不開示部分: as the letter will print it."""
 
-    part = text_box("開示しない部分", 2, help_text="例：開示請求者以外の個人の氏名。墨塗りする語句は入力しません。")
+    part = textarea_field(
+        "開示しない部分", 2, help_text="例：開示請求者以外の個人の氏名。墨塗りする語句は入力しません。"
+    )
     ground = forms.ChoiceField(label="条文・文例")
-    reason = text_box("理由", required=False, help_text="文例を選択したときは、この請求の具体的な事実を入力します。")
+    reason = textarea_field(
+        "理由", required=False, help_text="文例を選択したときは、この請求の具体的な事実を入力します。"
+    )
     optional_notes = {"reason": "文例を選択しないときは必須"}
 
     def __init__(self, *args: Any, document: Document, **kwargs: Any) -> None:
@@ -275,7 +279,7 @@ class ConfirmFindingsForm(StepForm):
     codes = forms.Field(
         widget=forms.MultipleHiddenInput, error_messages={"required": "対象の指摘にチェックを入れてください。"}
     )
-    reason = text_box(
+    reason = textarea_field(
         "このまま交付する理由", 2, required=False, help_text="例：請求者本人の氏名のため。暗号化して保存します。"
     )
     adds_page = forms.BooleanField(required=False, widget=forms.HiddenInput)
@@ -302,4 +306,4 @@ class ReturnCopyForm(StepForm):
     """写しの差戻し."""
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
-    reason = text_box("差戻しの理由", help_text="修正が必要なページと箇所を入力します。暗号化して保存します。")
+    reason = textarea_field("差戻しの理由", help_text="修正が必要なページと箇所を入力します。暗号化して保存します。")

@@ -7,18 +7,18 @@ from typing import NamedTuple
 from django.core.cache import cache
 from django.core.exceptions import ValidationError
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.execution.handovers import disclosed_by, document_names
 from disclosures.models import Copy, CopyState, Document, Outcome
 from disclosures.redaction.copies import FitCopy
-from disclosures.redaction.drafts import BURN, Draft
+from disclosures.redaction.copy_status import BURN, Draft
 from nerima_core.files.private import LIFETIME, Expired, PrivateFolder
 from nerima_core.files.storage import digest_of
 from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import User
 
 
-class Offer(NamedTuple):
+class OfferedCopy(NamedTuple):
     """A copy that the form offers."""
 
     copy: FitCopy
@@ -28,18 +28,18 @@ class Offer(NamedTuple):
 
 def drafts_of(outcome: Outcome) -> list[Draft]:
     """Of the decision's documents those with originals."""
-    attached = {one.document_id for one in related_rows.standing(outcome.case, "originals")}
-    return [Draft(one) for one in related_rows.of(outcome, "documents") if one.pk in attached]
+    attached = {one.document_id for one in prefetches.standing(outcome.case, "originals")}
+    return [Draft(one) for one in prefetches.of(outcome, "documents") if one.pk in attached]
 
 
 def why_unchecked(outcome: Outcome) -> str:
     """Return a sentence while the latest copy of one of its documents waits for its check, or was returned."""
     case = outcome.case
-    latest = {copy.document_id: copy for copy in related_rows.every(case, "copies")}
+    latest = {copy.document_id: copy for copy in prefetches.every(case, "copies")}
     unapproved = {key for key, copy in latest.items() if copy.state != CopyState.APPROVED}
     if not unapproved:
         return ""
-    attached = {original.document_id for original in related_rows.standing(case, "originals")}
+    attached = {original.document_id for original in prefetches.standing(case, "originals")}
     return _unchecked([row.name for row in disclosed_by(outcome) if row.document.pk in unapproved & attached])
 
 
@@ -60,17 +60,19 @@ def _unchecked(names: Sequence[str]) -> str:
     )
 
 
-def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[Offer]:
+def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[OfferedCopy]:
     """The approved copies as one, then the outside PDFs that the user has flattened and confirmed."""
     if copies := _deliverable(drafts):
-        yield Offer(FitCopy(_digest(copies), is_approved=True), sum(one.sheets for one in copies), "承認済みの写し")
+        yield OfferedCopy(
+            FitCopy(_digest(copies), is_approved=True), sum(one.sheets for one in copies), "承認済みの写し"
+        )
     if user is None:
         return
     for key in cache.get(_flattened(user), []):
         with suppress(Expired):
             folder = PrivateFolder.of(user, key)
             digest, sheets = folder.read_json("confirmed")
-            yield Offer(FitCopy(digest), sheets, f"「{folder.read_json('name')}」から作成した写し（{sheets}枚）")
+            yield OfferedCopy(FitCopy(digest), sheets, f"「{folder.read_json('name')}」から作成した写し（{sheets}枚）")
 
 
 def note_flattened(folder: PrivateFolder, content: bytes, user: User) -> None:

@@ -6,10 +6,10 @@ from django.urls import reverse
 
 from disclosures.models import Document
 from disclosures.redaction import storage
-from disclosures.redaction.drafts import BURN, READ
+from disclosures.redaction.copy_status import BURN, READ
 from disclosures.redaction.services.copies import burn_copy
-from disclosures.redaction.services.redacting import report_step
 from disclosures.redaction.services.suggestions import read_waiting_pages
+from disclosures.redaction.services.upload_checks import report_step
 from nerima_core.history.errors import DomainError
 from nerima_core.notices import jobs
 from nerima_core.notices.models import Job

@@ -8,9 +8,9 @@ from typing import NamedTuple
 from django.db.models import QuerySet
 
 from disclosures.models import DisclosureRequest, Document, Mark, MarkState, OriginalPage
-from nerima_core.files.blackout.characters import folded
-from nerima_core.files.blackout.geometry import Box, Size
-from nerima_core.files.blackout.words import LONGEST_WORD
+from nerima_core.files.redaction_engine.characters import folded
+from nerima_core.files.redaction_engine.geometry import Box, Size
+from nerima_core.files.redaction_engine.word_search import LONGEST_WORD
 from nerima_core.history.casekeys import CaseKey
 
 MM = 72 / 25.4

@@ -7,14 +7,20 @@ from typing import NamedTuple
 from disclosures.models import Document, MarkState, Reading
 from disclosures.redaction import storage
 from disclosures.redaction.marks import Content, content_of, covers, hidden_words, marks_of, pages_of
-from nerima_core.files.blackout.characters import folded
-from nerima_core.files.blackout.geometry import Box
-from nerima_core.files.blackout.words import READING_NOTE, near_matches, occurrences, spoken, with_readings
+from nerima_core.files.redaction_engine.characters import folded
+from nerima_core.files.redaction_engine.geometry import Box
+from nerima_core.files.redaction_engine.word_search import (
+    READING_NOTE,
+    near_matches,
+    occurrences,
+    spoken,
+    with_readings,
+)
 
 _LETTER = 10  # points
 
 
-class Found(NamedTuple):
+class SearchMatch(NamedTuple):
     """One place of the words, on the page with the key `page`. `is_near`: it was read a little differently."""
 
     page: int
@@ -29,7 +35,7 @@ class Found(NamedTuple):
         return f"{self.page}:{box.left:.0f}:{box.top:.0f}{':near' if self.is_near else ''}"
 
 
-def hits_in(document: Document, words: str) -> Iterator[Found]:
+def hits_in(document: Document, words: str) -> Iterator[SearchMatch]:
     """On the pages that go into the copy and could be read. A place includes its reading; then follow lone readings."""
     black, pages = black_boxes(document), pages_of(document).filter(is_excluded=False)
     kana = {reading for word, reading in hidden_words(document.case) if folded(word) == folded(words)}
@@ -41,16 +47,16 @@ def hits_in(document: Document, words: str) -> Iterator[Found]:
             kana.add(reading)
             listed[page.pk] += boxes
             content = Content(boxes, hit.text, hit.before, hit.after, reading and READING_NOTE.format(reading), reading)
-            yield Found(page.pk, content, covers(black.get(page.pk, ()), boxes))
+            yield SearchMatch(page.pk, content, covers(black.get(page.pk, ()), boxes))
     for page, layout in storage.layouts_of(pages if any(kana) else ()):
         for hit in (hit for reading in sorted(kana) for hit in occurrences(layout, reading, is_reading=True)):
             if not covers(listed[page.pk], hit.boxes):
                 listed[page.pk] += hit.boxes
                 content = Content(hit.boxes, hit.text, hit.before, hit.after, "読み仮名")
-                yield Found(page.pk, content, covers(black.get(page.pk, ()), hit.boxes))
+                yield SearchMatch(page.pk, content, covers(black.get(page.pk, ()), hit.boxes))
 
 
-def near_hits_in(document: Document, words: str) -> Iterator[Found]:
+def near_hits_in(document: Document, words: str) -> Iterator[SearchMatch]:
     """The places on scans that may be the words, misread. Each includes the unread ink on it, which may be a letter."""
     black, pages = black_boxes(document), pages_of(document).filter(is_excluded=False)
     for page, layout in storage.layouts_of(pages.exclude(reading=Reading.TEXT)):
@@ -58,7 +64,7 @@ def near_hits_in(document: Document, words: str) -> Iterator[Found]:
             boxes, reading = with_readings(layout, hit)
             boxes += [ink for ink in layout.page.unread if any(ink.grown(_LETTER).meets(box) for box in hit.boxes)]
             content = Content(boxes, hit.text, hit.before, hit.after, reading and READING_NOTE.format(reading), reading)
-            yield Found(page.pk, content, covers(black.get(page.pk, ()), boxes), is_near=True)
+            yield SearchMatch(page.pk, content, covers(black.get(page.pk, ()), boxes), is_near=True)
 
 
 def black_boxes(document: Document) -> dict[int, Sequence[Box]]:

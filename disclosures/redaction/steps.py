@@ -5,17 +5,17 @@ from collections.abc import Iterator
 from django.urls import reverse
 
 from disclosures.cases.steps.codes import StepCode
-from disclosures.cases.steps.progress import Progress
+from disclosures.cases.steps.progress import RequestProgress
 from disclosures.kinds import RequestKind
 from disclosures.models import CopyState
-from disclosures.redaction.drafts import Draft
-from disclosures.redaction.needs import leaves_as_file, needs_redaction
-from nerima_core.web.steps import Button, Link, Step
+from disclosures.redaction.copy_status import Draft
+from disclosures.redaction.requirements import leaves_as_file, needs_redaction
+from nerima_core.web.steps import Button, Step, StepLink
 
 _TITLE = "写しの作成"
 
 
-def copies(progress: Progress) -> Iterator[Step]:
+def copies(progress: RequestProgress) -> Iterator[Step]:
     """One step for all documents."""
     case, documents = progress.case, progress.rows("documents")
     if "edit_redaction" not in progress.may or case.kind != RequestKind.DISCLOSURE or not documents:
@@ -27,8 +27,8 @@ def copies(progress: Progress) -> Iterator[Step]:
     drafts = [draft for draft in drafts if not draft.basis.obstacle and _is_wanted(draft)]
     bare = [one for one in documents if one.pk not in attached and one.outcome_id in (None, *awaited)]
     bare = [row for row in bare if needs_redaction(row) and (row.pages or not row.discs)]
-    links = [Link(f"{named[one.document]}（{one.state[1]}）", one.url) for one in drafts]
-    links += [Link(f"{named[one]}（原本なし）", reverse("view_document", args=[one.pk])) for one in bare]
+    links = [StepLink(f"{named[one.document]}（{one.state[1]}）", one.url) for one in drafts]
+    links += [StepLink(f"{named[one]}（原本なし）", reverse("view_document", args=[one.pk])) for one in bare]
     left = [one for one in drafts if one.copy is None or one.copy.state != CopyState.APPROVED]
     if left:
         due = [one for one in left if one.document.outcome_id in awaited]

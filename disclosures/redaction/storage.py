@@ -16,16 +16,16 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from disclosures.models import DisclosureRequest, Document, OriginalPage, Referral
-from nerima_core.files import issued, purposes, sealing, services
-from nerima_core.files.blackout import originals
-from nerima_core.files.blackout.characters import PageText
-from nerima_core.files.blackout.layout import EDGE, Layout
+from nerima_core.files import encryption, issued_pdfs, purposes, services
 from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.files.purposes import Reach
+from nerima_core.files.redaction_engine import originals
+from nerima_core.files.redaction_engine.characters import PageText
+from nerima_core.files.redaction_engine.layout import EDGE, Layout
 from nerima_core.files.storage import store
 from nerima_core.history.casekeys import CaseKey
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 MOST_BYTES, MOST_PAGES = originals.MAX_BYTES, 500
 ORIGINAL, TEXT, COPY = "request-original", "request-text", "request-copy"
@@ -51,7 +51,7 @@ def register_purposes() -> None:
 
 def keep(purpose: str, document: Document | Referral, content: bytes, actor: Actor) -> StoredFile:
     """The stored file is named after the document's number, never after the upload."""
-    stored = issued.keep_sealed(purpose, document, content, key=document.case.key, purpose=purpose, actor=actor)
+    stored = issued_pdfs.keep_sealed(purpose, document, content, key=document.case.key, purpose=purpose, actor=actor)
     assert stored is not None  # noqa: S101
     return stored
 
@@ -64,7 +64,7 @@ def keep_texts(document: Document, texts: dict[int, PageText], actor: Actor) -> 
 def texts_of(pages: Iterable[OriginalPage]) -> Iterator[tuple[OriginalPage, PageText]]:
     """Those of `pages` that were read, each with its text."""
     for stored, group in groupby((page for page in pages if page.text_file_id), lambda page: page.text_file_id):
-        texts = json.loads(issued.unsealed(StoredFile.objects.get(pk=stored)))
+        texts = json.loads(issued_pdfs.unsealed(StoredFile.objects.get(pk=stored)))
         for page in group:
             yield page, PageText.from_json(texts[str(page.pk)])
 
@@ -79,9 +79,9 @@ def layouts_of(pages: Iterable[OriginalPage]) -> Iterator[tuple[OriginalPage, La
 def picture(stored: StoredFile, number: int, key: CaseKey, turn: int = 0) -> bytes:
     """The PNG of one page of an original or a copy; the file itself is opened only where it was not drawn yet."""
     if not store().exists(_place(stored, number)):
-        draw(stored, issued.unsealed(stored), [number], key)
+        draw(stored, issued_pdfs.unsealed(stored), [number], key)
     with store().open(_place(stored, number)) as file:
-        png = sealing.unseal(file.read(), key, stored.name)
+        png = encryption.unseal(file.read(), key, stored.name)
     return _turned(png, turn) if turn else png
 
 
@@ -89,7 +89,7 @@ def draw(stored: StoredFile, content: bytes, numbers: Iterable[int], key: CaseKe
     """Draw those of the pages that the cache lacks."""
     if lacking := [number for number in numbers if not store().exists(_place(stored, number))]:
         for number, png in zip(lacking, originals.pictures(content, lacking, dpi=_DPI), strict=True):
-            store().save(_place(stored, number), ContentFile(sealing.seal(png, key)))
+            store().save(_place(stored, number), ContentFile(encryption.seal(png, key)))
 
 
 def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor) -> Sequence[StoredFile]:
@@ -102,7 +102,7 @@ def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor) -> Sequen
 
 def erase(case: DisclosureRequest, *, action: str, actor: Actor) -> list[str]:
     """Discard all of a request whose key is about to be destroyed; a line of the certificate for each kind."""
-    files = issued.files_under(case.key).filter(purpose__in=_LABELS)
+    files = issued_pdfs.files_under(case.key).filter(purpose__in=_LABELS)
     kinds = [stored.purpose for stored in discard(files, action=action, actor=actor)]
     return [f"{label}　{kinds.count(code)}件" for code, label in _LABELS.items() if code in kinds]
 

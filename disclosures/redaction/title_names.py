@@ -2,8 +2,8 @@
 
 from disclosures.models import DisclosureRequest
 from disclosures.redaction.marks import own_words
-from nerima_core.files.blackout.characters import folded
 from nerima_core.files.likely_names import find_names
+from nerima_core.files.redaction_engine.characters import folded
 
 
 def likely_names_in_title(case: DisclosureRequest, title: str, besides: list[str]) -> list[str]:

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from disclosures.redaction.views import copies, editor, originals, parts
+from disclosures.redaction.views import copies, editor, originals, withheld_parts
 from nerima_core.web.menu import in_menu
 
 _PAGES = [
@@ -23,11 +23,11 @@ _PAGES = [
     ("redact/undo/", editor.UndoRedactionView.as_view(), "undo_redaction"),
     ("redact/read/", editor.ReadOriginalsView.as_view(), "read_originals"),
     ("redact/submit/", editor.SubmitCopyView.as_view(), "submit_copy"),
-    ("redact/words/", parts.FindWordsView.as_view(), "find_words"),
-    ("redact/words/mark/", parts.MarkWordsView.as_view(), "mark_words"),
-    ("parts/new/", parts.AddPartView.as_view(), "add_withheld_part"),
-    ("parts/<int:row>/edit/", parts.EditPartView.as_view(), "edit_withheld_part"),
-    ("parts/<int:row>/remove/", parts.RemovePartView.as_view(), "remove_withheld_part"),
+    ("redact/words/", withheld_parts.FindWordsView.as_view(), "find_words"),
+    ("redact/words/mark/", withheld_parts.MarkWordsView.as_view(), "mark_words"),
+    ("parts/new/", withheld_parts.AddPartView.as_view(), "add_withheld_part"),
+    ("parts/<int:row>/edit/", withheld_parts.EditPartView.as_view(), "edit_withheld_part"),
+    ("parts/<int:row>/remove/", withheld_parts.RemovePartView.as_view(), "remove_withheld_part"),
     ("copy/", copies.view_copy, "view_copy"),
     ("copy/<int:number>.png", copies.copy_picture, "copy_picture"),
     ("copy/findings/", copies.ConfirmFindingsView.as_view(), "confirm_findings"),

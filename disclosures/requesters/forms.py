@@ -9,7 +9,7 @@ from disclosures.models import DisclosureRequest
 from disclosures.requesters.services.people import PERSON, look_at_requester
 from nerima_core.common.postcodes import POSTCODE_EXAMPLE
 from nerima_core.organization.models import User
-from nerima_core.web.forms import CaseForm
+from nerima_core.web.forms import TwoColumnForm
 
 
 class PersonFields(forms.Form):
@@ -32,7 +32,7 @@ class PersonFields(forms.Form):
     )
 
 
-class EditRequesterForm(PersonFields, CaseForm):
+class EditRequesterForm(PersonFields, TwoColumnForm):
     """請求者の氏名・住所の編集."""
 
     same_as = EarlierRequestField(
@@ -56,7 +56,7 @@ class EditRequesterForm(PersonFields, CaseForm):
         return {"person": person, "lock": given["lock"], "same_as": given["same_as"]}
 
 
-class LookForm(CaseForm):
+class LookForm(TwoColumnForm):
     """請求者を見る目的."""
 
     purpose = forms.CharField(

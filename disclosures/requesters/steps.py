@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator
 
-from disclosures.cases.steps.progress import Progress, day_text
+from disclosures.cases.steps.progress import RequestProgress, day_text
 from disclosures.models import WISH_NOTES
 from disclosures.requesters.services.notes import is_by_mandate
 from nerima_core.web.steps import Step
 
 
-def own_wish(progress: Progress) -> Iterator[Step]:
+def own_wish(progress: RequestProgress) -> Iterator[Step]:
     """It leads until the decision, and can be made up for until the closing."""
     case, title = progress.case, "本人の意思の確認"
     if not is_by_mandate(case):

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from django.db.models import Count, Exists, OuterRef, Q
 from django.db.models.functions import Coalesce
 
-from disclosures.deadlines.notices import day_once_left
+from disclosures.deadlines.notice_dates import day_once_left
 from disclosures.deadlines.terms import Correction
 from disclosures.kinds import RequestKind
 from disclosures.models import (

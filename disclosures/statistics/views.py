@@ -8,7 +8,7 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from disclosures.appeals.figures import appeal_years, results_after_appeal
+from disclosures.appeals.statistics import appeal_years, results_after_appeal
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest
 from disclosures.statistics.behind import REQUESTS
@@ -18,9 +18,9 @@ from disclosures.statistics.comparing import Cell, Table, tables
 from disclosures.statistics.printed import lead, rate_words, remark
 from disclosures.statistics.reading import figures_of, requests_by_year
 from disclosures.statistics.words import kind_words
-from nerima_core.common import exporting, fiscal_year
-from nerima_core.common.exporting import Column
-from nerima_core.common.tables.figures import FigureText
+from nerima_core.common import fiscal_year, list_exports
+from nerima_core.common.list_exports import Column
+from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_core.common.year_input import requested_year
 
 
@@ -54,17 +54,17 @@ def request_figures(request: HttpRequest) -> HttpResponse:
     found = figures_of(year, year - 1, even_empty=True)
     if year - 1 not in counts:
         del found[year - 1]
-    context: dict[str, Any] = {"label": fiscal_year.label(year), "exports": exporting.menu(request)}
+    context: dict[str, Any] = {"label": fiscal_year.label(year), "exports": list_exports.menu(request)}
     if year in by_year:
         now = found[year]
         shown = tables(now, found.get(year - 1))
         details = breakdowns(year)
         rulings = results_after_appeal(year) if year in appealed else []
-        if exporting.asked(request) and not year_error:
+        if list_exports.asked(request) and not year_error:
             day = min(timezone.localdate(), fiscal_year.last_day(year))
             rows = [*_exported(shown), *_exported_breakdowns(details), *_exported_rulings(rulings)]
-            export = exporting.of("開示等請求の状況", COLUMNS, rows, day)
-            return exporting.answer(request, export, DisclosureRequest.objects.in_fiscal_year(year))
+            export = list_exports.of("開示等請求の状況", COLUMNS, rows, day)
+            return list_exports.answer(request, export, DisclosureRequest.objects.in_fiscal_year(year))
         context |= {"figures": now, "tables": shown, "compares": year - 1 in found, "checks": checks(now)}
         context |= {"breakdowns": details, "year_error": year_error, "rulings": rulings}
         context |= {"lead": lead(now), "remark": remark(now), "of_what": rate_words(year)}

@@ -7,7 +7,7 @@ from incidents.models import Counted, Incident, Measure
 from incidents.models.quantities import total_persons
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders

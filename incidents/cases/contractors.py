@@ -10,7 +10,7 @@ from registry.activities.impact import Subject
 from registry.records.models import OutsourcingVersion, Partner
 from registry.records.partners.names import partner_key
 from registry.records.partners.periods import CompanyPeriod, company_periods, period_on, period_with, periods_of
-from registry.records.register.present_names import names_of
+from registry.records.register.current_names import names_of
 
 
 def period_of_incident(incident: Incident, periods: Sequence[CompanyPeriod]) -> CompanyPeriod | None:

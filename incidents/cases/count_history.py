@@ -13,7 +13,7 @@ def subject_of(row: Quantity) -> str:
     return f"件数・人数（{row}）"
 
 
-def with_count_changes(entries: list[changes.Entry], incident: Incident) -> list[changes.Entry]:
+def with_count_changes(entries: list[changes.HistoryEntry], incident: Incident) -> list[changes.HistoryEntry]:
     """Put the figures before and after each request in place of the removal of single rows."""
     trail = list(Quantity.history.filter(incident=incident).order_by("history_id"))
     removals = tuple(subject_of(written.instance) for written in trail)

@@ -17,7 +17,7 @@ from registry.activities.impact import Subject
 from registry.activities.models import Activity, ActivityVersion
 from registry.file_register.models import PersonalFileVersion
 from registry.records.models import OutsourcingVersion, Partner, ProvisionVersion
-from registry.records.register.holders import with_holders
+from registry.records.register.responsible_departments import with_holders
 
 MOST = 50  # versions looked at for one name
 

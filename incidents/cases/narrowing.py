@@ -13,14 +13,14 @@ from django.http import QueryDict
 from django.utils import timezone
 
 from incidents import occurrence
-from incidents.cases.rechecks import to_judge
+from incidents.cases.reopened_duties import to_judge
 from incidents.cases.sharing import LONGEST
 from incidents.duties.standing import duties_of_all, may_owe
 from incidents.models import ActorKind, CauseCode, IncidentDepartment, IncidentKind, IncidentStatus, Statement
 from incidents.search import KIND
 from nerima_core.common import fiscal_year
-from nerima_core.common.leaks import Law
-from nerima_core.common.views import url_with
+from nerima_core.common.breach_rules import Law
+from nerima_core.common.views import query_string_with
 from nerima_core.organization.models import Department
 from nerima_core.search.queries import matches
 from nerima_core.search.words import understand
@@ -177,7 +177,7 @@ def narrowed(rows: QuerySet, wanted: Mapping[str, str], by: date | None = None) 
 def chips(given: QueryDict, wanted: Mapping[str, str]) -> list[dict[str, Any]]:
     """What the list is narrowed by, but for the words, each with the address without it."""
     return [
-        {"label": PARTS[name].words(text), "url": url_with(given, **{name: ""}), "pressed": True}
+        {"label": PARTS[name].words(text), "url": query_string_with(given, **{name: ""}), "pressed": True}
         for name, text in wanted.items()
         if name != "q"
     ]

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from incidents.cases.sharing import Shared
 from incidents.cases.tying import tied
-from incidents.duties.holders import holders_of, organ_key
+from incidents.duties.responsible_organs import holders_of, organ_key
 from incidents.models import Incident, Part
 from nerima_core.exchange.departments import DepartmentBook
 from nerima_core.organization.models import Department

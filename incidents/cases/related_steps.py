@@ -8,12 +8,12 @@ from django.urls import reverse
 from incidents.cases.contractors import contract_of, lacks_subcontractor
 from incidents.cases.council_reports import report_due_on
 from incidents.cases.organs import organs_of, related_incidents
-from incidents.cases.origins import ORIGINS, earlier_day, first_day, with_origin_days
+from incidents.cases.source_cases import ORIGINS, earlier_day, first_day, with_origin_days
 from incidents.duties.standing import Duties
 from incidents.models import Incident, IncidentStatus, Spread, SpreadStatus
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.steps import Button, Link, Step, Wait
+from nerima_core.web.steps import Button, PendingEvent, Step, StepLink
 
 
 def with_related(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
@@ -25,15 +25,15 @@ def with_related(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
     )
 
 
-def related_links(incident: Incident, user: User) -> Iterator[Link]:
+def related_links(incident: Incident, user: User) -> Iterator[StepLink]:
     if incident.related_to_id or getattr(incident, "has_related", True):
         for other in rules.permitted(related_incidents(incident), user, "view_incident").select_related("department"):
             department = f"（{other.department.name}）" if other.department else ""
-            yield Link(f"他の実施機関の事故：{other}{department}", other.get_absolute_url())
+            yield StepLink(f"他の実施機関の事故：{other}{department}", other.get_absolute_url())
     for origin in ORIGINS:
         if first_day(incident, origin) and rules.may(user, origin.view_action):
             for row in rules.permitted(origin.of(incident), user, origin.view_action):
-                yield Link(str(row), row.get_absolute_url())
+                yield StepLink(str(row), row.get_absolute_url())
 
 
 def earlier_day_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
@@ -59,7 +59,7 @@ def subcontractor_steps(incident: Incident, may: Collection[str]) -> Iterator[St
             f"外部委託記録票に、{incident.actor_words}の記載が見つかりません。"
             "再委託を承諾していたかを所管課に確認し、記録票の変更または再発防止策の登録をしてください。"
         )
-        links = [Link("外部委託記録票", sheet.get_absolute_url())]
+        links = [StepLink("外部委託記録票", sheet.get_absolute_url())]
         yield Step("再委託の承諾の確認", optional=True, note=note, links=links)
 
 
@@ -69,6 +69,6 @@ def spread_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
         return
     for spread in incident.spreads.filter(status=SpreadStatus.OPEN):
         unanswered = spread.answers.filter(reply="").count()
-        wait = Wait("横展開の回答を待っています", spread.due_on, [("未回答", f"{unanswered:,}件")])
+        wait = PendingEvent("横展開の回答を待っています", spread.due_on, [("未回答", f"{unanswered:,}件")])
         button = Button("回答を確認", spread.get_absolute_url())
         yield Step("横展開の締切り", optional=True, button=button, wait=wait if unanswered else None)

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from django.db.models import Count, Q
 
 from incidents.models import Incident, IncidentDepartment, IncidentStatus, Part
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 MONTHS = 24

@@ -5,14 +5,13 @@ from dataclasses import replace
 
 from django.urls import reverse
 
-from incidents.account.steps import account_step
-from incidents.audiences.updates import REVIEW
-from incidents.cases import lacking
+from incidents.cases import missing_fields
 from incidents.cases.related_steps import earlier_day_steps, other_organ_steps, spread_steps, subcontractor_steps
-from incidents.cases.step_parts import PAPERS, tab_url
+from incidents.cases.step_helpers import PAPERS, tab_url
 from incidents.duties.notice_steps import NoticeSteps
 from incidents.duties.report_steps import ReportSteps
 from incidents.duties.steps import judgement_url, needs_review, review_note, wait_for_facts
+from incidents.follow_up_notices.updates import REVIEW
 from incidents.models import (
     LEAK_REPORTS,
     Audience,
@@ -20,16 +19,17 @@ from incidents.models import (
     Publication,
     StatementKind,
 )
-from incidents.plain.conditions import is_plain, looks_plain
+from incidents.public_explanation.steps import account_step
 from incidents.publication.release_steps import PublicationSteps
+from incidents.simple_cases.conditions import is_plain, looks_plain
 from incidents.timeline.steps import new_fact_steps
-from nerima_core.common.leaks import Head, Law
+from nerima_core.common.breach_rules import Law, ReportCriterion
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date, month_day
-from nerima_core.web.steps import Button, Link, Step, Wait
+from nerima_core.web.steps import Button, PendingEvent, Step, StepLink
 
 
-class Progress(ReportSteps, NoticeSteps, PublicationSteps):
+class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
     def steps(self) -> list[Step]:
         """In the order in which they fall due. A cancelled incident only takes back what was told."""
         if self.duties.is_cancelled:
@@ -79,7 +79,7 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
         return is_reported and "accept_incident" not in self.may and looks_plain(self.incident, self.duties)
 
     def _while_plain(self) -> list[Step]:
-        wait = Wait(localize("情報公開課の確認を待っています"))
+        wait = PendingEvent(localize("情報公開課の確認を待っています"))
         note = "報告の内容では、個人情報保護委員会への報告は不要です。"
         additions = [replace(step, title=f"{step.title}（任意）", optional=True) for step in self._of_the_department()]
         return [Step("受付", note=note, wait=wait), *additions]
@@ -110,10 +110,10 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
         return Step("受付", note=note, button=button)
 
     @property
-    def _short_way(self) -> list[Link]:
+    def _short_way(self) -> list[StepLink]:
         if "cancel_incident" not in self.may or not looks_plain(self.incident, self.duties):
             return []
-        return [Link("1画面で確認して終了", self._url("settle_incident"))]
+        return [StepLink("1画面で確認して終了", self._url("settle_incident"))]
 
     def _of_the_department(self) -> Iterator[Step]:
         """What the reporting department adds while the office does the rest."""
@@ -134,7 +134,7 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
 
     def _judgement(self) -> Step:
         duties, title = self.duties, "報告義務の判定"
-        details = [Link("判定の内容", tab_url(self.incident, "duties"))]
+        details = [StepLink("判定の内容", tab_url(self.incident, "duties"))]
         if duties.is_before_the_law and not duties.strays:
             return Step(title, unneeded=True, note="報告義務の施行前の事故です。", links=details)
         if not duties.answerable:
@@ -231,12 +231,12 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
                 note = f"終了していますが、つぎの対応が必要です：{'、'.join(self.duties.open_points)}"
                 return Step("対応の再開", note=note, button=self._button("対応中に戻す", "reopen_incident"))
             return Step(title, done=True)
-        facts = lacking.for_closing(incident, self.duties)
+        facts = missing_fields.for_closing(incident, self.duties)
         note = f"{'、'.join(facts.values())}の入力が必要です。" if facts else ""
-        url = f"{self._url('edit_incident')}?only={lacking.CLOSING}"
+        url = f"{self._url('edit_incident')}?only={missing_fields.CLOSING}"
         ask = Button("不足項目を入力", url) if facts and "edit_incident" in self.may else None
         if len(self.duties.open_points) > self.duties.lacks_the_day:
-            links = [Link(ask.label, ask.url)] if ask else []
+            links = [StepLink(ask.label, ask.url)] if ask else []
             return Step(title, note=f"判定、報告および通知の完了後に終了できます。{note}", links=links)
         if facts:
             return Step(title, note=note, button=ask)
@@ -244,7 +244,7 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
         return Step(title, note="" if button else self._waiting, button=button)
 
 
-def _applying(heads: Sequence[Head]) -> str:
+def _applying(heads: Sequence[ReportCriterion]) -> str:
     if not heads:
         return "いずれの号にも非該当"
     return f"{'、'.join(f'{head.article}（{head.words}）' for head in heads)}に該当"

@@ -17,7 +17,7 @@ from incidents.models import (
 from incidents.upgrading import add_attacks
 from nerima_core.common import fiscal_year
 from nerima_core.common.fields import to_partial_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.demo import SAMPLE, read_fixture, write
 from registry.records.demo.demo import DemoWard

@@ -4,15 +4,15 @@ from datetime import date
 
 from django.utils import timezone
 
-from incidents.account.facts import sources_of
-from incidents.account.offers import opening_texts
-from incidents.account.services import Wording, version_from
-from incidents.account.standing import Standing
 from incidents.models import Incident, PublicationPolicy, YearlyTable
+from incidents.public_explanation.facts import sources_of
+from incidents.public_explanation.services import Wording, version_from
+from incidents.public_explanation.status import ExplanationStatus
+from incidents.public_explanation.text_suggestions import opening_texts
 from incidents.publication.publishing import is_published
 from incidents.publication.sheets import as_it_stands
 from nerima_core.history.bulk import create_all_as
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import read_fixture
 from registry.records.demo.demo import DemoWard
 
@@ -41,7 +41,7 @@ def load_accounts() -> None:
         list(Incident.objects.filter(accounts=None, has_private_note=False).select_related("kind"))
     ).values():
         parts, labels = opening_texts(source, None)
-        version = version_from(Wording(parts, labels), source, Standing())
+        version = version_from(Wording(parts, labels), source, ExplanationStatus())
         version.number = 1
         version.confirmed_on = source.incident.published_on.end or timezone.localdate()
         version.is_on_page = is_published(source.incident)

@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from incidents.audiences.services import record_paper
 from incidents.cases.figures import parse as parse_figures
+from incidents.follow_up_notices.services import record_paper
 from incidents.models import (
     Incident,
     IncidentDepartment,
@@ -25,7 +25,7 @@ from incidents.models import (
 )
 from nerima_core.common.wareki import BLANK, parse
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.demo import read_fixture, write
 from registry.records.demo.demo import DemoWard

@@ -3,15 +3,15 @@
 Start at `standing.py`, which combines `facts.py` (suggestions), `asking.py` (questions) and `clocks.py` (deadlines).
 """
 
+from incidents.duties.applicable_laws import read_scope
 from incidents.duties.asking import is_my_number_leak
-from incidents.duties.scope import read_scope
 from incidents.models import DutyReply, Incident
-from nerima_core.common.leaks import BY_CODE, Head, Law
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.breach_rules import BY_CODE, Law, ReportCriterion
+from nerima_core.common.request_cache import request_cached
 
 
-@read_once
-def found_heads(incident: Incident) -> list[Head]:
+@request_cached
+def found_heads(incident: Incident) -> list[ReportCriterion]:
     """あたるとされた号, in the order of the laws; none of what is still being looked into."""
     found = set(incident.duty_answers.filter(reply=DutyReply.YES).values_list("head", flat=True))
     return [head for code, head in BY_CODE.items() if code in found]

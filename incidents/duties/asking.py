@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
+from incidents.duties.applicable_laws import Scope, read_scope
 from incidents.duties.facts import Suggestion, suggest
-from incidents.duties.scope import Scope, read_scope
 from incidents.models import ActorKind, DutyReply, Incident, IncidentStatus, LeakPolicy, Quantity
 from nerima_core.common import fiscal_year
-from nerima_core.common.leaks import BY_CODE, HEADS, Head, Law, first_day
+from nerima_core.common.breach_rules import BY_CODE, HEADS, Law, ReportCriterion, first_day
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.wareki import BLANK, PartialDate, Precision, format_date
 from nerima_core.history.periods import in_force
@@ -147,7 +147,9 @@ def _known_by(incident: Incident) -> date | None:
 
 
 def is_my_number_leak(incident: Incident) -> bool:
-    """Whether it is reported whatever heads apply (`common.leaks.GUIDELINE`); encryption must be known to excuse it."""
+    """Whether it is reported whatever heads apply (`common.breach_rules.GUIDELINE`); encryption must be
+    known to excuse it.
+    """
     known_on = knowing(incident).day
     is_in_force = known_on is not None and known_on >= first_day(Law.MY_NUMBER)
     return is_in_force and bool(incident.has_my_number) and not incident.is_encrypted
@@ -168,7 +170,7 @@ class Answer(NamedTuple):
 class Question:
     """問い: one head, what the facts suggest, and what was answered."""
 
-    head: Head
+    head: ReportCriterion
     suggestion: Suggestion
     answer: Answer | None
     new_items: bool = False  # one was added after a head that depends on the items was denied
@@ -245,7 +247,7 @@ class LawPart:
         return self.lacks_its_data and not self.found
 
     @property
-    def found(self) -> list[Head]:
+    def found(self) -> list[ReportCriterion]:
         """The heads that were found to apply."""
         return [question.head for question in self.questions if question.reply == DutyReply.YES]
 
@@ -270,7 +272,7 @@ def overtaken(incident: Incident, quantities: Sequence[Quantity]) -> list[Questi
     return [question for question in found if question.is_overtaken]
 
 
-def likely(incident: Incident) -> list[Head]:
+def likely(incident: Incident) -> list[ReportCriterion]:
     """あたる見込みの号: the heads that apply by the facts, and that nobody has judged, or not since the facts changed.
 
     None of a law that did not hold yet when the case was known, or that does not bind who holds its data.
@@ -306,7 +308,7 @@ def part_of(law: Law, incident: Incident, known_on: date, read: Asked) -> LawPar
     return LawPart(law, [_question(head, incident, read) for head in asked], words, lacks_its_data=lacks_its_data)
 
 
-def _question(head: Head, incident: Incident, read: Asked) -> Question:
+def _question(head: ReportCriterion, incident: Incident, read: Asked) -> Question:
     answer = read.answers.get(head.code)
     is_open_to_items = (head.counterpart or head.code) in _BY_ITEMS and incident.status != IncidentStatus.CLOSED
     new_items = False

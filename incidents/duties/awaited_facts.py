@@ -6,7 +6,7 @@ from django.db.models import Exists, OuterRef, QuerySet, Subquery
 
 from incidents.duties.asking import knowing
 from incidents.models import DutyAnswer, DutyReply, Incident, IncidentStatus, TimelineEvent
-from nerima_core.common.leaks import BY_CODE, PROMPT_DAYS
+from nerima_core.common.breach_rules import BY_CODE, PROMPT_DAYS
 
 
 def with_awaited_facts(incidents: QuerySet) -> QuerySet:

@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from incidents.models import Statement, StatementKind
-from nerima_core.common import leaks
+from nerima_core.common import breach_rules
+from nerima_core.common.breach_rules import PROMPT_DAYS, Clock, Law
 from nerima_core.common.countdown import Countdown
-from nerima_core.common.leaks import PROMPT_DAYS, Clock, Law
 from nerima_core.common.wareki import format_date, month_day
 
 _SHORT = {StatementKind.PROMPT: "速報", StatementKind.FINAL: "確報"}
@@ -116,7 +116,7 @@ def deadlines(
     ]
 
 
-def reference(known_on: date, law: Law, heads: list[leaks.Head], day: date) -> list[Deadline]:
+def reference(known_on: date, law: Law, heads: list[breach_rules.ReportCriterion], day: date) -> list[Deadline]:
     """What the days would be, were a report owed: before the law (no `heads`), or while a head is looked into."""
-    counted = deadlines(leaks.counted(known_on, law, heads), known_on, (), day)
+    counted = deadlines(breach_rules.counted(known_on, law, heads), known_on, (), day)
     return [replace(deadline, is_before_the_law=not heads) for deadline in counted]

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from incidents.models import Counted, Incident, IncidentStatus, Quantity
 from incidents.models.quantities import PERSONS, UPPER_BOUNDS, split_breakdown, total_persons
-from nerima_core.common.leaks import BY_CODE, Law
+from nerima_core.common.breach_rules import BY_CODE, Law
 
 _SEPARATORS = re.compile(r"[、,・/;。()\s]+|(?:およ|及)び|(?:なら|並)びに")
 _MY_NUMBER = re.compile("個人番号|マイナンバー")

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from incidents.models import Certainty, Counted, DutyReply, Incident, Quantity
 from incidents.models.quantities import UPPER_BOUNDS, count_words, person_rows
-from nerima_core.common.leaks import ENCRYPTED_ARTICLES, Head, Law
+from nerima_core.common.breach_rules import ENCRYPTED_ARTICLES, Law, ReportCriterion
 
 # 「約」 is taken to be right to a fifth: 約100名分 may be 80 or 120, 約36名分 is no 101.
 _ABOUT = 5
@@ -79,7 +79,7 @@ def _most(row: Quantity) -> int | None:
     return row.value + row.value // _ABOUT if is_rough else row.value
 
 
-def suggest(head: Head, incident: Incident, quantities: Sequence[Quantity]) -> Suggestion:
+def suggest(head: ReportCriterion, incident: Incident, quantities: Sequence[Quantity]) -> Suggestion:
     """What the facts say to `head`. Whether somebody may gain or meant harm is taken from the report alone."""
     if head.law == Law.MY_NUMBER and not incident.has_my_number:
         if incident.has_my_number is None:
@@ -100,12 +100,12 @@ def suggest(head: Head, incident: Incident, quantities: Sequence[Quantity]) -> S
     return Suggestion(DutyReply.UNKNOWN, "事故の内容だけでは判定できません。")
 
 
-def fact_for(head: Head, incident: Incident) -> str:
+def fact_for(head: ReportCriterion, incident: Incident) -> str:
     """The field of the incident, still unknown, that `suggest` reads next for `head`; "" for none."""
     return next((name for name in facts_behind(head) if getattr(incident, name) is None), "")
 
 
-def facts_behind(head: Head) -> list[str]:
+def facts_behind(head: ReportCriterion) -> list[str]:
     """Return the fields of an incident that say whether `head` applies."""
     code = head.counterpart or head.code
     names = ["has_my_number"] if head.law == Law.MY_NUMBER else []

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from incidents.cases.step_parts import StepParts
+from incidents.cases.step_helpers import StepParts
 from incidents.duties.steps import voluntary_notice_step
 from incidents.models import (
     Audience,

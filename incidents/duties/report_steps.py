@@ -3,15 +3,15 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from incidents.cases.step_parts import PAPERS, StepParts
+from incidents.cases.step_helpers import PAPERS, StepParts
 from incidents.duties.clocks import Deadline
 from incidents.duties.steps import wait_for_facts
 from incidents.models import LEAK_REPORTS, StatementKind
-from nerima_core.common.leaks import Law
+from nerima_core.common.breach_rules import Law
 from nerima_core.common.wareki import month_day
 from nerima_core.dispatches.forms import ISSUING, LEFT
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.web.steps import Link, Step
+from nerima_core.web.steps import Step, StepLink
 
 _REPORT = "個人情報保護委員会への{}"
 
@@ -44,7 +44,7 @@ class ReportSteps(StepParts):
             is_free = not due or wait_for_facts(self.duties)
             if kind == StatementKind.PROMPT and is_free and "draft_statement" in self.may:
                 url = f"{self._url('draft_statement')}?kind={kind}&law={self.duties.scope.laws[0]}&is_voluntary=1"
-                step = replace(step, links=[Link("任意で報告", url)])
+                step = replace(step, links=[StepLink("任意で報告", url)])
             yield step
 
     def _with_interim_report(self, final: Step, law: Law, law_words: str = "") -> Iterator[Step]:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 
 from incidents.duties.facts import persons_of
 from incidents.models import DutyReply, Incident, Quantity
-from nerima_core.common.leaks import BY_CODE
+from nerima_core.common.breach_rules import BY_CODE
 
 _INTENT, _BY_NUMBER = BY_CODE["mynumber-2"], BY_CODE["mynumber-4"]
 _POSSIBLE = (BY_CODE["mynumber-1"], BY_CODE["mynumber-3"])

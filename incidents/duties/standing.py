@@ -10,14 +10,14 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 
+from incidents.duties.applicable_laws import Scope, scope_of
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
 from incidents.duties.coverage import Coverage, coverage_of, has_grown, report_changes, report_gap, unnamed
 from incidents.duties.facts import persons_of, suggest
-from incidents.duties.groups import EXCUSED, Groups, groups_of
-from incidents.duties.holders import holders_of
-from incidents.duties.past_facts import Exemption, PastFacts
-from incidents.duties.scope import Scope, scope_of
+from incidents.duties.notice_groups import EXCUSED, Groups, groups_of
+from incidents.duties.reported_facts import Exemption, PastFacts
+from incidents.duties.responsible_organs import holders_of
 from incidents.duties.severity import Severity, severity_of
 from incidents.models import (
     DutyAnswer,
@@ -33,8 +33,8 @@ from incidents.models import (
     Telling,
 )
 from incidents.models.statements import DUTY_PAPERS, disposed_incidents
-from nerima_core.common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, clocks
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.breach_rules import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Law, ReportCriterion, clocks
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date, month_day
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.dispatches.papers import PaperStatus
@@ -169,13 +169,13 @@ class Duties:
         """The questions that one fact denies together. Like any other, they are settled only by an answer."""
         return [question for part in self.laws if part.is_ruled_out for question in part.questions]
 
-    def names_of(self, heads: Iterable[Head]) -> list[str]:
+    def names_of(self, heads: Iterable[ReportCriterion]) -> list[str]:
         """Return their articles, and one name for all that are ruled out."""
         ruled_out = [question.head for question in self.ruled_out]
         return list(dict.fromkeys(_NO_MY_NUMBER if head in ruled_out else head.article for head in heads))
 
     @property
-    def found(self) -> list[Head]:
+    def found(self) -> list[ReportCriterion]:
         """The heads that were found to apply."""
         return [question.head for question in self.answerable if question.reply == DutyReply.YES]
 
@@ -188,7 +188,7 @@ class Duties:
         return any(question.head.law == law for question in self.unsettled)
 
     @property
-    def undecided(self) -> list[Head]:
+    def undecided(self) -> list[ReportCriterion]:
         """The heads that keep a 確報 from going out: unsettled, or answered for other facts."""
         return [question.head for question in self.questions if not question.is_settled or question.is_overtaken]
 
@@ -262,7 +262,7 @@ class Duties:
         return found
 
 
-@read_once
+@request_cached
 def duties_of(incident: Incident, day: date) -> Duties:
     """報告義務 of one case on `day`."""
     return duties_of_all([incident], day)[0]

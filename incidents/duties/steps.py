@@ -7,7 +7,7 @@ from django.urls import reverse
 from incidents.duties.standing import Duties, PersonsNotice
 from incidents.models import DutyReply, Incident
 from nerima_core.common.wareki import month_day
-from nerima_core.web.steps import Link, Step, Wait
+from nerima_core.web.steps import PendingEvent, Step, StepLink
 
 OPEN_ONLY = "open"
 
@@ -27,7 +27,7 @@ def judgement_url(incident: Incident, duties: Duties) -> str:
     return reverse("answer_duties", args=[incident.pk], query=query)
 
 
-def wait_for_facts(duties: Duties) -> Wait | None:
+def wait_for_facts(duties: Duties) -> PendingEvent | None:
     """Return the wait once every open head was answered 確認中. The legal clock runs on, so it stays a task."""
     if not duties.unsettled or needs_review(duties):
         return None
@@ -38,9 +38,9 @@ def wait_for_facts(duties: Duties) -> Wait | None:
     if duties.awaited:
         deadline = duties.awaited[-1] if duties.running else duties.awaited[0]
         facts.append(("確認の期限", f"{month_day(deadline.last)}（{deadline.label}）"))
-    return Wait("所管課の調査の結果を待っています", facts=facts)
+    return PendingEvent("所管課の調査の結果を待っています", facts=facts)
 
 
-def voluntary_notice_step(notice: PersonsNotice, links: Sequence[Link]) -> Step:
+def voluntary_notice_step(notice: PersonsNotice, links: Sequence[StepLink]) -> Step:
     """Return the step for persons who were left out of a notice that no law requires. It is open, but no task."""
     return Step("本人への通知（任意）", optional=True, note=notice.untold_note, links=links)

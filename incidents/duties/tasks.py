@@ -8,20 +8,20 @@ from typing import Any, NamedTuple
 from django.db.models import QuerySet
 from django.urls import reverse, reverse_lazy
 
-from incidents.audiences.messages import COMMISSION
 from incidents.cases.narrowing import TO_REPORT
-from incidents.cases.rechecks import to_judge
+from incidents.cases.reopened_duties import to_judge
 from incidents.duties.approvals import awaited_approvals
 from incidents.duties.clocks import Deadline
 from incidents.duties.standing import Duties, duties_of_all, may_owe
 from incidents.duties.steps import judgement_url, needs_review, wait_for_facts
+from incidents.follow_up_notices.sent_notices import COMMISSION
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, StatementKind
-from incidents.plain.conditions import looks_plain
-from nerima_core.common.leaks import Law
+from incidents.simple_cases.conditions import looks_plain
+from nerima_core.common.breach_rules import Law
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Calendar, Due, Task, TaskSource, department_names, register
-from nerima_core.web.tasks.arrivals import first_written, last_written, latest
 from nerima_core.web.tasks.sources import WEEK
+from nerima_core.web.tasks.start_dates import first_written, last_written, latest
 
 TO_ACCEPT = "incidents_to_accept"
 _SHORT_NAMES = {Law.ACT: "法第68条", Law.MEDICAL: "法第26条", Law.MY_NUMBER: "番号法"}

@@ -13,8 +13,8 @@ from django.db.models import Prefetch, Q, QuerySet
 from incidents import occurrence
 from incidents.cases.figures import listed, of
 from incidents.cases.sharing import Shared
-from incidents.importing.aftermath import Damage
-from incidents.importing.directory import Directory
+from incidents.importing.department_matching import Directory
+from incidents.importing.follow_up_columns import Damage
 from incidents.importing.table_book import NUMBER, TableRow
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from incidents.publication.told import Told

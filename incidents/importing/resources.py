@@ -13,11 +13,11 @@ from tablib import Dataset
 
 from incidents import occurrence
 from incidents.duties.asking import overtaken
-from incidents.importing import aftermath
-from incidents.importing.arranging import list_departments, one_row_each
+from incidents.importing import follow_up_columns
 from incidents.importing.case_book import CHUNK, CaseBook, state_of, with_parts
-from incidents.importing.directory import Directory
+from incidents.importing.department_matching import Directory
 from incidents.importing.row_facts import ACTOR, NOTICED, OCCURRED, TOLD, YEAR, is_list
+from incidents.importing.row_normalization import list_departments, one_row_each
 from incidents.importing.table_book import CAUSE, DEPARTMENTS, KIND, NUMBER, read_table
 from incidents.importing.table_cells import (
     COUNT_WITH_UNIT,
@@ -36,10 +36,10 @@ from incidents.importing.taking_over import TableCase, closed_case, correct, tak
 from incidents.models import CauseCode, Incident, IncidentKind, IncidentStatus, Quantity
 from incidents.publication.told import EXAMPLE, Told
 from nerima_core.common import fiscal_year
-from nerima_core.common.plausibility.kinds import Kind
+from nerima_core.common.plausibility.kinds import ValueKind
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import BLANK
-from nerima_core.exchange import doubts, registers
+from nerima_core.exchange import plausibility_questions, registers
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.drafts import Draft, Remark
 from nerima_core.exchange.lives import ACTION, Faults
@@ -49,7 +49,7 @@ from nerima_core.exchange.rows import Record
 from nerima_core.exchange.versioned import ID, id_text
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.periods import in_force
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import Department
 
 CAUSE_CODE = "原因の分類"
@@ -71,7 +71,7 @@ _COLUMN_OF = {
 
 def _part(attribute: str, heading: str, note: str, *also: str) -> Column:
     """A column that other offices' lists have for a part of 内容."""
-    kind = Kind.NAME if attribute in ("fiscal", "source") else Kind.COUNT
+    kind = ValueKind.NAME if attribute in ("fiscal", "source") else ValueKind.COUNT
     return Column(attribute, heading, PartCell(heading).of(kind), note=note, also=also, exported=False)
 
 
@@ -140,16 +140,16 @@ class IncidentResource(RegisterResource):
               "流出した個人情報", "個人情報の内容", "個人情報の種類", "含まれる個人情報", "情報の項目", "情報の内容"),
     )  # fmt: skip
     responses = Column(
-        "responses", "対応状況", aftermath.PointsCell("responses"), note="経緯に登録します", exported=False,
+        "responses", "対応状況", follow_up_columns.PointsCell("responses"), note="経緯に登録します", exported=False,
         also=("対応", "対応内容", "対応経過", "事後の対応", "事後対応", "事故後の対応", "その後の対応", "発生後の対応",
               "本人への対応", "対応の状況"),
     )  # fmt: skip
     damage = Column(
-        "damage", "二次被害", aftermath.DamageCell(), note="例：なし、あり（不審な電話）", exported=False,
+        "damage", "二次被害", follow_up_columns.DamageCell(), note="例：なし、あり（不審な電話）", exported=False,
         also=("二次被害の有無", "二次被害の状況", "二次被害の内容", "二次被害のおそれ", "2次被害", "2次被害の有無"),
     )  # fmt: skip
     measures = Column(
-        "measures", "再発防止策", aftermath.PointsCell("measures"), note="1行に1つ", exported=False,
+        "measures", "再発防止策", follow_up_columns.PointsCell("measures"), note="1行に1つ", exported=False,
         also=("再発防止", "再発防止対策", "再発防止措置", "再発防止の取組", "再発防止のための措置", "防止策", "改善策",
               "今後の対策", "対策"),
     )  # fmt: skip
@@ -189,8 +189,8 @@ class IncidentResource(RegisterResource):
         self.cases = CaseBook(self.rows, ids, self.directory, locking=self.locking)
         self.taken: dict[Any, int] = {}
         self.year = self._printed_year()
-        listed = [name for name in aftermath.LISTS if self.fields[name].label in rows[0]]
-        self.points = {name: aftermath.stored_points(name) for name in listed}
+        listed = [name for name in follow_up_columns.LISTS if self.fields[name].label in rows[0]]
+        self.points = {name: follow_up_columns.stored_points(name) for name in listed}
 
     def _printed_year(self) -> int:
         """The 年度 of a printed table, which counts its kinds and has each number once; 0 for any other file."""
@@ -233,7 +233,7 @@ class IncidentResource(RegisterResource):
                 if one.name not in known
             ]
 
-    def twins_asked(self) -> doubts.Asked:
+    def twins_asked(self) -> plausibility_questions.Asked:
         """New cases that may be stored ones in other words."""
         new = {draft.line: draft for draft in self.drafts if draft.is_new and not draft.faults}
         taken = {draft.standing.pk for draft in self.drafts if not draft.is_new}
@@ -331,13 +331,13 @@ class IncidentResource(RegisterResource):
         take_over(cases, actor=actor, reason=reason)
         for name in self.points:
             pairs = zip(cases, (draft.values.get(name, ()) for draft in new), strict=True)
-            rows = [row for case, points in pairs for row in aftermath.new_rows(name, case.incident, points)]
+            rows = [row for case, points in pairs for row in follow_up_columns.new_rows(name, case.incident, points)]
             create_all_as(rows, actor, action=ACTION, reason=reason)
         for done, draft in enumerate((draft for draft in drafts if not draft.is_new), start=len(new) + 1):
             figures, shared = draft.target("told").figures, draft.target("departments")
             case = self._corrected(draft)
             correct(case, shared=shared, figures=figures, actor=actor, reason=reason)
-            aftermath.correct_points(case, draft.values, actor=actor, action=ACTION, reason=reason)
+            follow_up_columns.correct_points(case, draft.values, actor=actor, action=ACTION, reason=reason)
             step(done, len(drafts))
 
     def _new_case(self, draft: Draft, file_name: str, token: UUID) -> TableCase:
@@ -368,7 +368,7 @@ class IncidentResource(RegisterResource):
 
 def _fields(draft: Draft) -> dict[str, Any]:
     told: Told = draft.target("told")
-    damage = draft.target("damage", aftermath.Damage())
+    damage = draft.target("damage", follow_up_columns.Damage())
     return {
         "occurred_on": told.occurred_on,
         "noticed_on": draft.target("noticed_on", BLANK),

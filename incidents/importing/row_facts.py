@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from incidents import occurrence
-from incidents.cases import actors, figures
+from incidents.cases import figures, responsible_parties
 from incidents.cases.figures import Figure
 from incidents.cases.totals import resolve_totals
 from incidents.models import ActorKind
@@ -194,7 +194,7 @@ def _with_shared_total(earlier: list[Figure], later: list[Figure]) -> Read[list[
 def _with_actor(row: RowFacts, found: Told, cells: Mapping[str, str]) -> Told:
     if cell := cells.get(ACTOR):
         match = _NOTED.fullmatch(cell)
-        actor = actors.named(match["actor"]) if match else None
+        actor = responsible_parties.named(match["actor"]) if match else None
         if match is None or actor is None:
             labels = [str(label) for label in ActorKind.labels]
             words = "、".join(f"「{label}」" for label in labels)
@@ -208,7 +208,7 @@ def _with_actor(row: RowFacts, found: Told, cells: Mapping[str, str]) -> Told:
     if found.actor != ActorKind.WARD or found.actor_note or not is_list(cells):
         return found
     subject = _SUBJECT.match(found.summary)
-    actor = actors.named(subject["actor"]) if subject else None
+    actor = responsible_parties.named(subject["actor"]) if subject else None
     if subject is None or actor in (None, ActorKind.WARD):
         row.names_actor = ACTOR in cells
         return found

@@ -8,14 +8,14 @@ from typing import Any
 from incidents.cases import figures
 from incidents.cases.sharing import Shared, line_of
 from incidents.ditto import is_ditto
-from incidents.importing.directory import Directory, names_key
+from incidents.importing.department_matching import Directory, names_key
 from incidents.importing.row_facts import NOTICED, TOLD
 from incidents.importing.table_book import DEPARTMENTS, LONGEST_NUMBER, TableRow, label_of
 from incidents.occurrence import holds
 from incidents.publication.headings import UNKNOWN
 from incidents.publication.told import Told, written
-from nerima_core.common.plausibility.kinds import Kind
-from nerima_core.common.tables.characters import same_text
+from nerima_core.common.plausibility.kinds import ValueKind
+from nerima_core.common.tables.cp932 import same_text
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import PartialDate
 from nerima_core.exchange.cells import PartialDay, Text, UnknownValueError, plain, spelling_key
@@ -74,7 +74,7 @@ class PartCell(TableCell):
 class OccurredCell(PartCell, PartialDay):
     """発生日; as a PartialDay it gets date serials and times resolved by the table reader."""
 
-    kind = Kind.DATE
+    kind = ValueKind.DATE
 
 
 class NoticedCell(TableCell, PartialDay):
@@ -94,7 +94,7 @@ class KindCell(TableCell):
     """種別: the row's own, or the heading above it; `names` (name_key → name) are set with the rows."""
 
     names: dict[str, str]
-    reads_blanks, kind = True, Kind.CHOICE
+    reads_blanks, kind = True, ValueKind.CHOICE
 
     def options(self) -> list[str]:
         """The registered kinds."""
@@ -184,7 +184,7 @@ class DepartmentsCell(TableCell):
     """所管: one name or several, as printed; `directory` is set with the rows."""
 
     takes_parts = is_said_once = True
-    kind = Kind.ORGANISATION
+    kind = ValueKind.ORGANISATION
 
     directory: Directory
 

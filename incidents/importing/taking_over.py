@@ -12,7 +12,7 @@ from incidents.cases.sharing import Shared
 from incidents.models import CauseCertainty, Counted, Incident, IncidentDepartment, IncidentStatus, Quantity
 from nerima_core.exchange.lives import ACTION
 from nerima_core.history.bulk import create_all_as
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import Department
 
 

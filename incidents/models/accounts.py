@@ -29,13 +29,13 @@ class AccountVersion(TrackedModel):
     contact = models.TextField("問合せ先", blank=True, validators=[long_text])
     # By a department's word for what is counted, or for a unit: the office's.
     count_labels = models.JSONField("件数・人数の名称", default=dict, blank=True, editable=False)
-    # As incidents.account.facts gives them: all that stood beside the text, and what outsiders read of that.
+    # As incidents.public_explanation.facts gives them: all that stood beside the text, and what outsiders read of that.
     facts = models.JSONField("確定した時の事実", default=dict, blank=True, editable=False)
     shown = models.JSONField("公表する日付・件数など", default=dict, blank=True, editable=False)
     no_names = models.JSONField("氏名ではないと確認した語", default=list, blank=True, editable=False)
     # The parts that were older than their facts, and that the office kept by a tick (incidents.rereading).
     ticked_parts = models.JSONField("読み直して正しいと確認した欄", default=list, blank=True, editable=False)
-    # The audiences about which the office has been asked so far (incidents.audiences.updates).
+    # The audiences about which the office has been asked so far (incidents.follow_up_notices.updates).
     asked = models.JSONField("改めて伝えるかを判断した相手", default=list, blank=True, editable=False)
     is_on_page = models.BooleanField("公表ページに掲載", default=False, editable=False)
 

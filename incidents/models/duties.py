@@ -5,7 +5,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from incidents.models.incidents import Incident
-from nerima_core.common import leaks
+from nerima_core.common import breach_rules
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import reason_text
 from nerima_core.history.models import TrackedModel
@@ -94,14 +94,14 @@ class PublicationPolicy(Policy):
         """`at_once_heads` one by one."""
         return [code.strip() for code in self.at_once_heads.split(",") if code.strip()]
 
-    def names(self, head: leaks.Head) -> bool:
+    def names(self, head: breach_rules.ReportCriterion) -> bool:
         """Whether `head` has a case published at once; a clinic's head goes with the same head of 規則第43条."""
         return not {head.code, head.counterpart}.isdisjoint(self.head_codes)
 
     def clean(self) -> None:
         """Only heads that there are (ValidationError)."""
         super().clean()
-        if unknown := [code for code in self.head_codes if code not in leaks.BY_CODE]:
+        if unknown := [code for code in self.head_codes if code not in breach_rules.BY_CODE]:
             raise ValidationError({"at_once_heads": f"「{'、'.join(unknown)}」という号はありません。"})
 
 
@@ -152,9 +152,9 @@ class DutyAnswer(TrackedModel):
 
     @property
     def article(self) -> str:
-        return leaks.BY_CODE[self.head].article
+        return breach_rules.BY_CODE[self.head].article
 
     def clean(self) -> None:
         """A head that there is (ValidationError)."""
-        if self.head not in leaks.BY_CODE:
+        if self.head not in breach_rules.BY_CODE:
             raise ValidationError({"head": f"「{self.head}」という号はありません。"})

@@ -26,11 +26,11 @@ class FactRecord(TrackedModel):
     account_version = models.ForeignKey(
         AccountVersion, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="対外説明"
     )
-    # The fields of incidents.duties.past_facts.Exemption, but for its facts.
+    # The fields of incidents.duties.reported_facts.Exemption, but for its facts.
     exemption = models.JSONField("通知しない判断", null=True, blank=True, editable=False)
     # The fields of incidents.duties.coverage.Coverage, which the law's duties read.
     coverage = models.JSONField("通知・報告の範囲", editable=False)
-    # By name, as incidents.audiences.snapshots.snapshot_of gives them.
+    # By name, as incidents.follow_up_notices.snapshots.snapshot_of gives them.
     facts = models.JSONField("伝えた内容", editable=False)
     # Only earlier releases wrote it.
     settled_cause = models.JSONField("再通知の確認が不要な原因", null=True, blank=True, editable=False)

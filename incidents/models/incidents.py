@@ -26,10 +26,10 @@ from incidents.models.choices import (
 )
 from incidents.models.kinds import CauseCode, IncidentKind
 from nerima_core.common import fiscal_year
+from nerima_core.common.breach_rules import Law
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.fields import EndTransform, PartialDateField, StartTransform
-from nerima_core.common.leaks import Law
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.pages import HasPage
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.locking import CountedSaves
@@ -129,7 +129,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, FormerWording, HasP
         Department, models.PROTECT, null=True, blank=True, related_name="incidents", verbose_name="報告した課"
     )
     status = models.CharField("状態", max_length=12, choices=IncidentStatus, default=IncidentStatus.REPORTED)
-    # 受付番号 (incidents.cases.services.receipts); null until it is accepted, and of a case taken over from a table.
+    # 受付番号 (incidents.cases.services.numbering); null until it is accepted, and of a case taken over from a table.
     receipt_year = models.PositiveSmallIntegerField("受付年度", null=True, blank=True, editable=False)
     receipt_serial = models.PositiveIntegerField("受付番号", null=True, blank=True, editable=False)
     # Also a range or 不明 (incidents.occurrence); without days only where not even its 年度 is known.
@@ -140,7 +140,8 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, FormerWording, HasP
     # Where it proved reportable only later, the deadlines count from this day.
     reportable_on = models.DateField("報告の対象と知った日", null=True, blank=True)
     reportable_reason = models.TextField("後から報告の対象と知った理由", blank=True, validators=[reason_text])
-    # The day of a complaint or another origin that the office has judged not to be day 1 (incidents.cases.origins).
+    # The day of a complaint or another origin that the office has judged not to be day 1
+    # (incidents.cases.source_cases).
     dismissed_knowing_on = models.DateField("起算日としないと判断した日付", null=True, blank=True, editable=False)
     # When its department wrote the report: by then it knew. Null: taken over from a table.
     filed_on = models.DateField("所管課が報告した日", null=True, blank=True, editable=False)
@@ -152,7 +153,8 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, FormerWording, HasP
     corrected_on = models.DateField("公表した内容を訂正した日", null=True, blank=True, editable=False)
     # Closed undecided under a policy of publication. An imported or old case owes none.
     owes_publication = models.BooleanField("公表方法が未決定のまま終了", default=False, editable=False)
-    # An audience had not heard of a change at closing or since (incidents.audiences). Telling it leaves this set.
+    # An audience had not heard of a change at closing or since (incidents.follow_up_notices). Telling it leaves this
+    # set.
     owes_updates = models.BooleanField("終了後も続報の要否を確認", default=False, editable=False)
     # By the key of an update: the reason for not telling it, and the changes that the reason was given for.
     waived_updates = models.JSONField("続報・再通知を行わない理由", null=True, blank=True, editable=False)
@@ -235,7 +237,8 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, FormerWording, HasP
     exempt_persons = models.PositiveIntegerField("通知しない本人の数", null=True, blank=True)  # null: all not yet told
     # When that was decided or taken back: on a day before it, it is read from the trail.
     exemption_decided_on = models.DateField("通知の例外を判断した日", null=True, blank=True)
-    # The codes of the laws that were asked, with commas; empty unless it was closed here (incidents.duties.scope).
+    # The codes of the laws that were asked, with commas; empty unless it was closed here
+    # (incidents.duties.applicable_laws).
     closed_under = models.CharField("報告義務の有無を確認した法律", max_length=40, blank=True, editable=False)
     # Null also where an earlier release closed or cancelled it, which asked for no last report.
     ended_on = models.DateField("終了・取消しの日", null=True, blank=True, editable=False)

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from incidents.models.choices import IncidentStatus
 from incidents.models.incidents import Incident
-from nerima_core.common.pages import HasPage
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.common.wareki import format_date
 from nerima_core.history.locking import CountedSaves

@@ -13,17 +13,17 @@ from incidents.models.choices import IncidentStatus
 from incidents.models.departments import IncidentDepartment
 from incidents.models.incidents import Incident
 from nerima_core.common import fiscal_year
-from nerima_core.common.leaks import Law
+from nerima_core.common.breach_rules import Law
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
 from nerima_core.files.models import StoredFile
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.errors import IssuedIsFrozen
-from nerima_core.history.frozen import FrozenOnceIssued
+from nerima_core.history.immutable_rows import FrozenOnceIssued
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
-from nerima_core.history.sealed_rows import SealableCharField, SealableRow, SealableTextField
+from nerima_core.history.optional_encryption import SealableCharField, SealableRow, SealableTextField
 from nerima_core.printing.letterhead import SEALS
 from registry.disposal.models import DisposalItem, ItemStatus
 

@@ -12,7 +12,7 @@ from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import reason_text
 from nerima_core.files.models import StoredFile
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import InUseQuerySet
+from nerima_core.history.soft_delete import InUseQuerySet
 
 # Who can have made a contact. 区直営 is a word for who runs a service, not for who called.
 MAKERS = dict(ActorKind.choices) | {ActorKind.WARD.value: localize_lazy("区")}

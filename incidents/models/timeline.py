@@ -14,7 +14,7 @@ from nerima_core.common.fields import PartialDateField
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import reason_text
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import InUseQuerySet
+from nerima_core.history.soft_delete import InUseQuerySet
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 

@@ -4,9 +4,9 @@ from datetime import date
 
 from django.db.models import Q
 
-from incidents.account.standing import unready
 from incidents.models import Incident, Publication, Statement, StatementKind
 from incidents.models.statements import StatementQuerySet
+from incidents.public_explanation.status import unready
 from incidents.publication.publishing import is_published, policy_on, published
 from incidents.statements.joint_releases import incidents_of
 from nerima_core.dispatches.models import Dispatch, Status

@@ -11,8 +11,8 @@ from incidents.duties.asking import likely
 from incidents.duties.standing import Duties
 from incidents.models import Incident, IncidentStatus, Publication, PublicationPolicy
 from nerima_core.common import fiscal_year
-from nerima_core.common.leaks import Head
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.breach_rules import ReportCriterion
+from nerima_core.common.request_cache import request_cached
 
 PUBLISHING = (Publication.AT_ONCE, Publication.BATCH)
 HELD = "held"  # a choice of the form only: it is stored as withheld, with a day
@@ -43,7 +43,7 @@ class Period:
         return f"{self.last:%Y-%m}"
 
 
-@read_once
+@request_cached
 def policy_on(day: date) -> PublicationPolicy | None:
     """公表の基準 in force on `day`."""
     return PublicationPolicy.objects.as_of(day).first()
@@ -62,13 +62,15 @@ def suggestion(incident: Incident, policy: PublicationPolicy | None, duties: Dut
     return Suggestion(Publication.BATCH, f"直ちに公表する号に該当しない事故は、{period}ごとにまとめて公表します。")
 
 
-def unjudged(incident: Incident, policy: PublicationPolicy | None, duties: Duties | None = None) -> list[Head]:
+def unjudged(
+    incident: Incident, policy: PublicationPolicy | None, duties: Duties | None = None
+) -> list[ReportCriterion]:
     """判断待ちの号 that would have the case published at once, and that apply by its facts."""
     heads = [one.head for one in duties.questions if one.is_likely] if duties and duties.is_known else likely(incident)
     return [head for head in heads if policy is not None and policy.names(head)]
 
 
-def _articles(heads: Iterable[Head]) -> str:
+def _articles(heads: Iterable[ReportCriterion]) -> str:
     return "、".join(f"{head.article}（{head.words}）" for head in heads)
 
 

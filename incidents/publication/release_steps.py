@@ -5,15 +5,15 @@ from dataclasses import replace
 
 from django.urls import reverse
 
-from incidents.account.readings import PUBLIC
-from incidents.cases.step_parts import PAPERS, StepParts
+from incidents.cases.step_helpers import PAPERS, StepParts
 from incidents.models import Publication, StatementKind
+from incidents.public_explanation.audience_texts import PUBLIC
 from incidents.publication import publishing
 from incidents.publication.publishing import is_published
 from incidents.publication.steps import batch_wait, hold_step, hold_url
 from nerima_core.common.publication import pending_note
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.web.steps import Button, Step, StepLink
 
 
 class PublicationSteps(StepParts):
@@ -78,7 +78,7 @@ class PublicationSteps(StepParts):
             return replace(step, note=f"公表方法の見直しが必要です。{changed.why}", button=decide)
         if incident.publication == Publication.BATCH:
             wait = batch_wait(incident, self.policy, duties.day)
-            links = [Link("一括公表", reverse("publish_batch"))] if decide and not wait else []
+            links = [StepLink("一括公表", reverse("publish_batch"))] if decide and not wait else []
             links += self._links("直ちに公表する場合", "decide_publication")
             return replace(step, note="期間の終了後に、一括して公表します。", links=links, wait=wait)
         if incident.publication == Publication.AT_ONCE:
@@ -89,7 +89,7 @@ class PublicationSteps(StepParts):
             # The 確報 tells how the case is published, so this one click comes before it.
             fields = {"publication": Publication.AT_ONCE, "lock": incident.lock}
             at_once = Button("「直ちに公表」に決定", decide.url, post=True, fields=fields)
-            links = [Link("公表を保留", hold_url(incident)), Link(decide.label, decide.url)]
+            links = [StepLink("公表を保留", hold_url(incident)), StepLink(decide.label, decide.url)]
             return replace(step, note=note, links=links, button=at_once)
         return replace(step, note=note if decide else f"{note}{self._waiting}", button=decide)
 
@@ -101,13 +101,13 @@ class PublicationSteps(StepParts):
             url = reverse("create_master", args=["publication-policies"], query={"next": incident.get_absolute_url()})
             is_office = "reopen_incident" in self.may or "cancel_incident" in self.may
             note += "。事故の公表の基準を登録するまで、公表ページには掲載しません。"
-            return Step(title, done=True, note=note, links=[Link("公表の基準を登録", url)] if is_office else [])
+            return Step(title, done=True, note=note, links=[StepLink("公表の基準を登録", url)] if is_office else [])
         if (last := incident.published_on.end) is None or last > self.duties.day:
             return Step(title, done=True, note=f"{note}。公表日の経過後に、公表ページに掲載します。")
         note += pending_note("public_entry", "incidents", incident.token)
         url = reverse("public_entry", args=["incidents", incident.token])
-        links = [Link("公表ページ", url)]
+        links = [StepLink("公表ページ", url)]
         releases = self._papers(PaperStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")
         if releases and "decide_publication" in self.may:
-            links.append(Link("プレスリリースの掲載", f"{releases[-1].get_absolute_url()}#posting"))
+            links.append(StepLink("プレスリリースの掲載", f"{releases[-1].get_absolute_url()}#posting"))
         return Step(title, done=True, note=note, links=links)

@@ -13,15 +13,15 @@ from typing import Any
 
 from django.utils.safestring import SafeString
 
-from incidents.account.versions import Account
 from incidents.ditto import DITTO, contract
 from incidents.models import Publication, YearlyTable
 from incidents.models.incidents import NO_LEAK
+from incidents.public_explanation.versions import PublicExplanation
 from incidents.publication import yearly
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
-from nerima_core.files import issued
-from nerima_core.history.facts import ChangedFact
+from nerima_core.files import issued_pdfs
+from nerima_core.history.fact_snapshots import ChangedFact
 from nerima_core.printing import output, pdf, sheets
 from nerima_core.printing.sheets import Sheet, register
 
@@ -63,7 +63,7 @@ def _marks_doubts(table: YearlyTable) -> bool:
     return table.printed is None or table.printed.get("marks_doubts", False)
 
 
-def has_row(table: YearlyTable, account: Account) -> bool:
+def has_row(table: YearlyTable, account: PublicExplanation) -> bool:
     """Whether the issued table has these words in one of its rows."""
     cells = _cells(account, table)
     return any({"number": row["number"], **cells} == row for row in table.printed["rows"])
@@ -91,7 +91,7 @@ def _row_of(line: yearly.Line, table: YearlyTable) -> dict[str, Any]:
     return {"kind": line.incident.kind.name, "summary": WITHHELD if is_withheld else UNCONFIRMED, **nothing}
 
 
-def _cells(account: Account, table: YearlyTable) -> dict[str, Any]:
+def _cells(account: PublicExplanation, table: YearlyTable) -> dict[str, Any]:
     """Figures that were issued without their total keep that wording too."""
     marks_doubts = _marks_doubts(table)
     issued_rows = table.printed["rows"] if table.printed else ()
@@ -260,4 +260,4 @@ def register_yearly_table() -> None:
             bound=printed,
         )
     )
-    issued.register(CODE, issued_on=lambda table: table.issued_on, numbers_unkept=True)
+    issued_pdfs.register(CODE, issued_on=lambda table: table.issued_on, numbers_unkept=True)

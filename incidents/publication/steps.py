@@ -7,7 +7,7 @@ from django.urls import reverse
 from incidents.duties.standing import Duties
 from incidents.models import Incident, IncidentStatus, PublicationPolicy
 from incidents.publication.publishing import HELD, periods
-from nerima_core.web.steps import Button, Link, Step, Wait
+from nerima_core.web.steps import Button, PendingEvent, Step, StepLink
 
 
 def hold_url(incident: Incident) -> str:
@@ -22,16 +22,16 @@ def hold_step(incident: Incident, until: date, duties: Duties, *, may_decide: bo
         button = Button("公表方法を決定", url) if may_decide else None
         note = f"保留の理由：{incident.hold_reason}"
         return Step("保留した公表の見直し", optional=owes_more, note=note, button=button, due=until)
-    events = [Link("保留の期間を変更", hold_url(incident))] if may_decide else []
+    events = [StepLink("保留の期間を変更", hold_url(incident))] if may_decide else []
     return Step(
         "公表",
         optional=owes_more or incident.status != IncidentStatus.CLOSED,
         button=Button("保留の理由がなくなった", url) if may_decide else None,
-        wait=Wait("公表を保留しています", until, [("保留の理由", incident.hold_reason)], events),
+        wait=PendingEvent("公表を保留しています", until, [("保留の理由", incident.hold_reason)], events),
     )
 
 
-def batch_wait(incident: Incident, policy: PublicationPolicy | None, today: date) -> Wait | None:
+def batch_wait(incident: Incident, policy: PublicationPolicy | None, today: date) -> PendingEvent | None:
     """Return the wait for the end of the running period, if the incident occurred in it."""
     if policy is None:
         return None
@@ -39,4 +39,4 @@ def batch_wait(incident: Incident, policy: PublicationPolicy | None, today: date
     if (incident.occurred_on.start or ended_on) <= ended_on:
         return None
     after_next_end = ended_on + timedelta(days=31 * policy.batch_months + 1)
-    return Wait("一括公表の時期を待っています", periods(after_next_end, policy.batch_months)[0].last)
+    return PendingEvent("一括公表の時期を待っています", periods(after_next_end, policy.batch_months)[0].last)

@@ -5,7 +5,7 @@ import unicodedata
 from dataclasses import dataclass, field
 
 from incidents import occurrence
-from incidents.cases import actors, figures
+from incidents.cases import figures, responsible_parties
 from incidents.cases.figures import Figure
 from incidents.models import ActorKind
 from nerima_core.common.values import counts, dates
@@ -117,7 +117,7 @@ def _dated(text: str, needs_date: bool, year: int | None) -> tuple[PartialDate, 
 def _by(text: str) -> tuple[str, str, str]:
     """Who was at work, the note on them, and the text behind their brackets."""
     by = _BY.fullmatch(text)
-    actor = actors.named(by["actor"]) if by else None
+    actor = responsible_parties.named(by["actor"]) if by else None
     if by is None or actor is None:
         return ActorKind.WARD, "", text
     return actor, (by["note"] or by["named"] or "").strip(), by["rest"].strip()

@@ -5,16 +5,16 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from incidents.account.versions import Account
 from incidents.models import (
     AccountVersion,
     Incident,
     Publication,
     YearlyTable,
 )
+from incidents.public_explanation.versions import PublicExplanation
 from nerima_core.common import fiscal_year
 from nerima_core.common.municipality import current
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 
 
 @dataclass(frozen=True)
@@ -23,13 +23,13 @@ class Line:
 
     number: int
     incident: Incident
-    account: Account | None = None
+    account: PublicExplanation | None = None
 
 
 _READ = ("kind__name", "status", "publication")  # the columns that decide whether and where it is listed
 
 
-@read_once
+@request_cached
 def lines(year: int) -> list[Line]:
     """The slips that occurred in the year: by kind in the ward's order, in each by when they occurred.
 
@@ -37,7 +37,7 @@ def lines(year: int) -> list[Line]:
     """
     cases = Incident.objects.in_fiscal_year(year).slips()
     versions = {row.incident_id: row for row in AccountVersion.objects.filter(incident__in=cases)}
-    accounts = {key: Account.of(row) for key, row in versions.items() if row.number}
+    accounts = {key: PublicExplanation.of(row) for key, row in versions.items() if row.number}
     rows = cases.select_related("kind").only(*_READ).order_by("kind__position", "kind", "occurred_on__start", "pk")
     return [Line(number, row, accounts.get(row.pk)) for number, row in enumerate(rows, start=1)]
 

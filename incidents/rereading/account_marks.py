@@ -2,24 +2,26 @@
 
 from collections.abc import Iterator, Sequence
 
-from incidents.account.versions import PARTS, Account
 from incidents.models import AccountVersion
+from incidents.public_explanation.versions import PARTS, PublicExplanation
 from incidents.rereading.fact_trail import fact_trail
 from incidents.rereading.topics import ACCOUNT_PARTS, Facts
-from nerima_core.history.facts import ChangedFact
-from nerima_core.printing.prose.cleaning import BAR
-from nerima_core.printing.prose.filling import letters
+from nerima_core.history.fact_snapshots import ChangedFact
+from nerima_core.printing.prose.paste_cleanup import BAR
+from nerima_core.printing.prose.placeholders import alphanumerics
 
 Marks = dict[str, list[ChangedFact]]  # by the name of a part, the facts that changed after its words
 
 _SHORTEST_QUOTATION = 8  # Fewer letters, such as 「紙」, also occur in a text that was not copied.
 
 
-def outdated_parts(account: Account | AccountVersion, versions: Sequence[AccountVersion], now: Facts) -> Marks:
+def outdated_parts(
+    account: PublicExplanation | AccountVersion, versions: Sequence[AccountVersion], now: Facts
+) -> Marks:
     """Return the marks of the parts that still have the words of the last version. This takes no query."""
     marks = {}
     for name in PARTS:
-        since = _facts_since_reading(name, letters(getattr(account, name)), versions)
+        since = _facts_since_reading(name, alphanumerics(getattr(account, name)), versions)
         if since and (changes := ACCOUNT_PARTS[name].changes(since, now)):
             marks[name] = changes
     return marks
@@ -29,7 +31,7 @@ def _facts_since_reading(name: str, words: str, versions: Sequence[AccountVersio
     """Return the facts of each version since the words were written or last ticked; none if they are new or empty."""
     since: list[Facts] = []
     for version in reversed(versions):
-        if not words or letters(getattr(version, name)) != words:
+        if not words or alphanumerics(getattr(version, name)) != words:
             break
         since.insert(0, version.facts)
         if name in version.ticked_parts:
@@ -37,10 +39,12 @@ def _facts_since_reading(name: str, words: str, versions: Sequence[AccountVersio
     return since
 
 
-def outdated_copies(account: Account, last: AccountVersion | None, incident_id: int, answers: Facts) -> Marks:
+def outdated_copies(account: PublicExplanation, last: AccountVersion | None, incident_id: int, answers: Facts) -> Marks:
     """Return the marks of the parts into which an outdated text is being copied. `answers` are not stored yet."""
     confirmed = {name: getattr(last, name) if last and last.number else "" for name in PARTS}
-    written = [name for name in PARTS if letters(getattr(account, name)) not in ("", letters(confirmed[name]))]
+    written = [
+        name for name in PARTS if alphanumerics(getattr(account, name)) not in ("", alphanumerics(confirmed[name]))
+    ]
     if not written:
         return {}
     trail = fact_trail(incident_id)
@@ -56,7 +60,7 @@ def outdated_copies(account: Account, last: AccountVersion | None, incident_id: 
 
 
 def _copied_lines(source: str, text: str) -> Iterator[str]:
-    whole_lines = {letters(line) for line in text.replace(BAR, "\n").splitlines()} - {""}
-    for line in map(letters, source.splitlines()):
-        if line in whole_lines or (len(line) >= _SHORTEST_QUOTATION and line in letters(text)):
+    whole_lines = {alphanumerics(line) for line in text.replace(BAR, "\n").splitlines()} - {""}
+    for line in map(alphanumerics, source.splitlines()):
+        if line in whole_lines or (len(line) >= _SHORTEST_QUOTATION and line in alphanumerics(text)):
             yield line

@@ -10,13 +10,13 @@ from typing import Any, NamedTuple, Protocol
 
 from django.db.models import Exists, OuterRef
 
-from incidents.account.facts import FIGURES, Source, facts_in
 from incidents.models import Counted, Incident, Measure, Quantity, TimelineEvent
+from incidents.public_explanation.facts import FIGURES, IncidentRows, facts_in
 from incidents.rereading import topics
 from incidents.rereading.counts import former_counts
 from incidents.rereading.topics import Facts, Topics
-from nerima_core.common.repeated_reads import read_once
-from nerima_core.printing.prose.filling import letters
+from nerima_core.common.request_cache import request_cached
+from nerima_core.printing.prose.placeholders import alphanumerics
 
 
 class HistoryRow(Protocol):
@@ -100,7 +100,7 @@ class FactTrail:
                 continue
             for rows in self._histories(model):
                 texts.append(IncidentText(*declared, rows[-1].text, self._last_change(rows, words_of)))
-        return [text for text in texts if letters(text.text)]
+        return [text for text in texts if alphanumerics(text.text)]
 
     def _histories(self, model: type[TimelineEvent | Measure]) -> Iterator[list[Any]]:
         """Yield the history of each row that is not removed."""
@@ -111,12 +111,12 @@ class FactTrail:
                 yield rows
 
     def _last_change(self, rows: Sequence[Any], words_of: Callable[[Any], str]) -> int:
-        words = letters(words_of(rows[-1]))
-        unchanged = list(takewhile(lambda row: letters(words_of(row)) == words, reversed(rows)))
+        words = alphanumerics(words_of(rows[-1]))
+        unchanged = list(takewhile(lambda row: alphanumerics(words_of(row)) == words, reversed(rows)))
         return self.position_of(unchanged[-1])
 
 
-@read_once
+@request_cached
 def fact_trail(incident_id: int) -> FactTrail:
     """Return the trail. This takes one query, and a second if the counts have changed."""
     of_counts = Quantity.history.filter(incident=incident_id, counted=Counted.AFFECTED).order_by("history_id")
@@ -136,7 +136,7 @@ def fact_trail(incident_id: int) -> FactTrail:
             else:
                 quantities[row.id] = row.instance
         counts = sorted((row for row in quantities.values() if not row.is_removed), key=attrgetter("position", "pk"))
-        saves.append(Save(group[0].history_date, group[0].request_id, facts_in(Source(incident, counts=counts))))
+        saves.append(Save(group[0].history_date, group[0].request_id, facts_in(IncidentRows(incident, counts=counts))))
     return FactTrail(incident_id, rows, saves, counts)
 
 

@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 
 from django.utils.text import Truncator
 
-from incidents.account.facts import FIGURES
 from incidents.models import Statement, StatementSection
+from incidents.public_explanation.facts import FIGURES
 from incidents.rereading.counts import figures_in
 from incidents.rereading.fact_trail import FactTrail, fact_trail
 from incidents.rereading.topics import Topics, describe, typed_line_topics
@@ -23,10 +23,10 @@ from incidents.statements.checks import sections_to_edit
 from incidents.statements.completeness import label_of
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.joint_sections import layout_key
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.history.facts import ChangedFact
-from nerima_core.printing.prose.filling import letters
+from nerima_core.history.fact_snapshots import ChangedFact
+from nerima_core.printing.prose.placeholders import alphanumerics
 
 TICK = "reread_statement"  # A tick is a history row of the section with this action.
 _EDIT = "edit_statement"
@@ -102,24 +102,24 @@ def stamp_of(marks: Sequence[Mark]) -> str:
 def _typed_lines(section: StatementSection) -> list[str]:
     # A later report has the contractor that was typed into the last one among its drafted lines.
     drafted = [] if section.key == "contractor" else section.drafted.splitlines()
-    not_typed = {"", "なし", *map(letters, drafted)}
-    return [line for line in section.text.splitlines() if letters(line) not in not_typed]
+    not_typed = {"", "なし", *map(alphanumerics, drafted)}
+    return [line for line in section.text.splitlines() if alphanumerics(line) not in not_typed]
 
 
 def _free_lines(section: StatementSection, trail: FactTrail, paper: Statement) -> Iterator[_Line]:
-    printed = letters(section.text)
+    printed = alphanumerics(section.text)
     sources = [text for text in trail.texts if text.section == section.key] if paper.law else []
     copied = set()
     for source in sources:
         for line in source.text.splitlines():
-            if letters(line) and letters(line) in printed:
-                copied.add(letters(line))
+            if alphanumerics(line) and alphanumerics(line) in printed:
+                copied.add(alphanumerics(line))
                 yield _Line(line, source.topics, source.position)
     topics = typed_line_topics(layout_key(section.key))
     if topics == Topics():
         return
     for line in _typed_lines(section):
-        if letters(line) not in copied:
+        if alphanumerics(line) not in copied:
             yield _Line(line, topics, None)
 
 
@@ -139,7 +139,7 @@ def _mark(
     changes: dict[str, ChangedFact] = {}
     counts: set[int] = set()
     for line in lines:
-        seen = [read.row for read in readings if letters(line.text) in letters(read.text)]
+        seen = [read.row for read in readings if alphanumerics(line.text) in alphanumerics(read.text)]
         positions = [*map(trail.position_of, seen), *([] if line.position is None else [line.position])]
         found = line.topics.changes(trail.since(max(positions)), trail.now) if positions else []
         # An edit elsewhere in the text does not show that a former count was kept on purpose. Only a tick does.
@@ -152,7 +152,7 @@ def _mark(
     return [Mark(section.key, label_of(section), marked, list(changes.values()), sorted(counts))] if marked else []
 
 
-@read_once
+@request_cached
 def _readings(incident_id: int, kind: str) -> dict[str, list[_Reading]]:
     """Return a dict from a section's key to its edits and ticks, in the documents of `kind` or else in the reports."""
     rows = StatementSection.history.filter(statement__incident=incident_id, statement__key__erased_at=None)
@@ -163,7 +163,9 @@ def _readings(incident_id: int, kind: str) -> dict[str, list[_Reading]]:
         texts = {"text": row.text, "drafted": row.drafted}
         if row.sealed:  # A letter's texts are encrypted.
             texts = json.loads(StatementSection(statement=row.statement, sealed=row.sealed).opened("sealed"))
-        is_edit = row.action == _EDIT and letters(texts["text"]) != letters(before.get(row.id, texts["drafted"]))
+        is_edit = row.action == _EDIT and alphanumerics(texts["text"]) != alphanumerics(
+            before.get(row.id, texts["drafted"])
+        )
         if is_edit or row.action == TICK:
             readings[row.key].append(_Reading(row, texts["text"]))
         before[row.id] = texts["text"]

@@ -6,9 +6,9 @@ from django.db import transaction
 
 from incidents.models import Statement
 from incidents.rereading.paper_marks import TICK, marks_of, stamp_of
-from nerima_core.dispatches.services import issues
+from nerima_core.dispatches.services import issuance
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 
@@ -37,6 +37,6 @@ def reread_statement(paper: Statement, *, keys: Collection[str], actor: Actor) -
     """Record that these sections still apply. No word changes, so an approval stays. Raises NoLongerDraft."""
     row = Statement.objects.select_for_update(of=("self",)).select_related("incident").get(pk=paper.pk)
     rules.require(actor, TICK, row.incident)
-    issues.require_draft(row)
+    issuance.require_draft(row)
     for section in row.sections.filter(key__in=keys, is_removed=False):
         section.save_as(actor, action=TICK)

@@ -1,11 +1,24 @@
-"""Declares which facts each free text speaks of. Facts are named by the labels of `account.facts.facts_in`."""
+"""Declares which facts each free text speaks of.
+
+Facts are named by the labels of `public_explanation.facts.facts_in`.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from incidents.account.facts import CAUSE, COURSE, DAMAGE, FIGURES, ITEMS, KIND, MEASURES, MY_NUMBER, RECOVERY
 from incidents.models.incidents import HARMS
-from nerima_core.history.facts import ChangedFact
+from incidents.public_explanation.facts import (
+    CAUSE,
+    COURSE,
+    DAMAGE,
+    FIGURES,
+    ITEMS,
+    KIND,
+    MEASURES,
+    MY_NUMBER,
+    RECOVERY,
+)
+from nerima_core.history.fact_snapshots import ChangedFact
 
 Facts = Mapping[str, str]
 

@@ -11,25 +11,25 @@ from incidents.spreading.addressees import Whom, others_on, partners_on, units_o
 from incidents.spreading.spread_drafts import draft
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
-from nerima_core.common.working_days import rolled
-from nerima_core.organization import modules
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
+from nerima_core.common.working_days import working_day_on_or_after
+from nerima_core.organization import features
+from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field
 
 DAYS_TO_ANSWER = 14
 _LONGEST = 200  # characters of a name
 
 
-class OpenSpreadForm(CaseForm):
+class OpenSpreadForm(TwoColumnForm):
     """横展開の照会."""
 
     title = forms.CharField(label="件名", max_length=200)
-    text = text_box(
+    text = textarea_field(
         "本文",
         12,
         validators=[long_text],
         help_text="すべての照会先に表示されます。個人の氏名、学校や施設の名称は入力しないでください。",
     )
-    due_on = day_box("回答期限")
+    due_on = date_field("回答期限")
     all_departments = forms.BooleanField(
         label="すべての課", required=False, help_text="事故を報告した課と、照会する課は除きます。"
     )
@@ -37,7 +37,7 @@ class OpenSpreadForm(CaseForm):
         label="部単位で選択", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
     )
     all_partners = forms.BooleanField(label="外部委託の相手方すべて", required=False)
-    names = text_box(
+    names = textarea_field(
         "その他の照会先",
         4,
         required=False,
@@ -54,10 +54,10 @@ class OpenSpreadForm(CaseForm):
         sections = others_on(incident, today)
         self.fields["all_departments"].label = f"すべての課（{len(sections):,}課）"
         self.fields["all_partners"].label = f"効力のある外部委託の相手方すべて（{len(partners_on(today)):,}者）"
-        if not modules.is_on("outsourcings"):
+        if not features.is_on("outsourcings"):
             del self.fields["all_partners"]
         self.fields["units"].choices = [(str(unit.pk), words) for unit, words in units_of(sections)]
-        self.fields["due_on"].initial = rolled(today + timedelta(days=DAYS_TO_ANSWER))
+        self.fields["due_on"].initial = working_day_on_or_after(today + timedelta(days=DAYS_TO_ANSWER))
         if not self.is_bound:
             self.fields["title"].initial, self.fields["text"].initial = draft(incident)
 
@@ -80,11 +80,11 @@ class OpenSpreadForm(CaseForm):
         return {name: given[name] for name in ("title", "text", "due_on")} | {"whom": whom}
 
 
-class AnswerSpreadForm(LockedForm):
+class AnswerSpreadForm(TwoColumnLockForm):
     """横展開への回答 by a department."""
 
     reply = forms.ChoiceField(label="同様の事態", choices=SpreadReply, widget=forms.RadioSelect)
-    note = text_box(
+    note = textarea_field(
         "確認内容",
         5,
         required=False,
@@ -109,6 +109,6 @@ class EnterSpreadAnswerForm(AnswerSpreadForm):
         required=False,
         widget=forms.RadioSelect,
     )
-    answered_on = day_box("回答日", required=False)
+    answered_on = date_field("回答日", required=False)
     field_order = ("reply", "note", "answered_on")
     optional_notes = AnswerSpreadForm.optional_notes | {"reply": "", "answered_on": "空欄の場合は本日"}

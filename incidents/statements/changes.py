@@ -5,13 +5,13 @@ from datetime import date
 
 from django.utils import timezone
 
+from incidents.external_documents import drafts
 from incidents.models import Statement
-from incidents.outward import drafts
 from incidents.statements import composition, form_items
 from incidents.statements.checks import behind_the_facts, has_letterhead, no_longer_true, wording_of
 from nerima_core.dispatches.models import Approval, Dispatch, Mode, approval_mode
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.history.facts import ChangedFact, Fact, changes
+from nerima_core.history.fact_snapshots import ChangedFact, Fact, changes
 from nerima_core.organization.municipality import organ_name
 
 
@@ -22,7 +22,7 @@ def day_at_issue(paper_day: date) -> date:
 
 
 def has_left(statement: Statement, dispatch: Dispatch) -> bool:
-    """Return whether the user has said that this draft went out on its date (`departures.note_departure`)."""
+    """Return whether the user has said that this draft went out on its date (`backdated_drafts.note_departure`)."""
     return bool(dispatch.options.get("sent_on") == str(statement.paper_day))
 
 

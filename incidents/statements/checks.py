@@ -6,10 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
-from incidents.audiences import sequels
 from incidents.duties import owed_laws
-from incidents.duties.scope import read_scope
+from incidents.duties.applicable_laws import read_scope
 from incidents.duties.standing import duties_of
+from incidents.follow_up_notices import follow_up_texts
 from incidents.models import (
     LEAK_REPORTS,
     Counted,
@@ -24,19 +24,19 @@ from incidents.models import (
 from incidents.models.statements import CHANGES, OWN_WORDS
 from incidents.statements import completeness, composition, form_items, joint_releases
 from incidents.statements.contacts import without_leavers
+from incidents.statements.date_wording import without_receivers
 from incidents.statements.facts import Facts, facts_of, quantities_of
 from incidents.statements.measure_notes import says_the_same
-from incidents.statements.merging import as_last_reworded
-from incidents.statements.particulars import without_receivers
 from incidents.statements.sheets import code_of, values
-from nerima_core.common.repeated_reads import read_once, reading_once
+from incidents.statements.text_merge import as_last_reworded
+from nerima_core.common.request_cache import request_cache_scope, request_cached
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.filling import TO_FILL, has_blank
-from nerima_core.web.obstacles import Obstacle
+from nerima_core.printing.prose.placeholders import TO_FILL, has_blank
+from nerima_core.web.blockers import Blocker
 
 _OPENING = ("to", "lead", "report_type")
 
@@ -95,7 +95,7 @@ def require_same_figures(statement: Statement) -> None:
             )
 
 
-def missing_parts(statement: Statement) -> list[Obstacle]:
+def missing_parts(statement: Statement) -> list[Blocker]:
     """What keeps a draft from being issued, each with its field."""
     return completeness.missing_parts(statement, sections_to_edit(statement), has_letterhead=has_letterhead(statement))
 
@@ -194,15 +194,15 @@ def _additions(facts: Facts, report: Statement) -> list[composition.Drafted]:
     if report.status != PaperStatus.DRAFT or report.incident.status == IncidentStatus.CANCELLED:
         return []
     keys = {section.key for section in report.sections.all()} if report.pk else set()
-    is_later = CHANGES in keys if keys else sequels.last_paper(report, facts.incident)
-    return later_sections(sequels.sequel_text(report, facts.incident)) if is_later else []
+    is_later = CHANGES in keys if keys else follow_up_texts.last_paper(report, facts.incident)
+    return later_sections(follow_up_texts.sequel_text(report, facts.incident)) if is_later else []
 
 
 def later_sections(changes: str) -> list[composition.Drafted]:
     """Return the place for the office's own words, and the changed values. Neither is printed while it is empty."""
     return [
         composition.Drafted(OWN_WORDS, "今回の報告の説明", Style.PROSE, ""),
-        composition.Drafted(CHANGES, sequels.REPORT_HEADING, Style.PROSE, changes),
+        composition.Drafted(CHANGES, follow_up_texts.REPORT_HEADING, Style.PROSE, changes),
     ]
 
 
@@ -217,7 +217,7 @@ def behind_the_facts(statement: Statement) -> list[StatementSection]:
     return [row for row in sections if not says_the_same(row.drafted, row.now)]
 
 
-@reading_once()
+@request_cache_scope()
 def no_longer_true(statement: Statement) -> list[StatementSection]:
     """`behind_the_facts`, but for the number of receivers, which an approved report may leave unsaid."""
     behind = [row for row in behind_the_facts(statement) if row.drafted != without_receivers(vars(row)["now"])]
@@ -247,7 +247,7 @@ def layout_of(statement: Statement) -> SheetLayout:
     return sheets.layout_for(sheets.get(code_of(statement)), statement, today=statement.paper_day)
 
 
-@read_once
+@request_cached
 def _draft_layout(kind: str, day: date) -> SheetLayout:
     draft = Statement(kind=kind, paper_day=day)
     return sheets.layout_for(sheets.get(code_of(draft)), draft, today=day)

@@ -7,10 +7,10 @@ from django import forms
 from incidents.models import IncidentStatus, Statement, StatementKind, StatementSection
 from incidents.models.incidents import INVESTIGABLE
 from incidents.statements.form_items import PUBLICATIONS, REPORT_TYPES
-from nerima_core.web.forms import CaseForm
+from nerima_core.web.forms import TwoColumnForm
 
 
-class ChoicesForm(CaseForm):
+class ChoicesForm(TwoColumnForm):
     statement: Statement
     choice_names: Sequence[str] = ()
 

@@ -14,8 +14,8 @@ from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_
 from incidents.statements import harm
 from incidents.statements.composition import DETAILS
 from nerima_core.printing import letterhead
-from nerima_core.printing.prose.filling import TO_FILL, has_blank, letters
-from nerima_core.web.obstacles import Obstacle
+from nerima_core.printing.prose.placeholders import TO_FILL, alphanumerics, has_blank
+from nerima_core.web.blockers import Blocker
 
 LEAK_ITEMS = (
     "overview", "data_items", "persons", "cause", "secondary_damage", "person_response", "publication", "measures",
@@ -71,25 +71,23 @@ def label_of(section: StatementSection) -> str:
     return section.heading or _UNHEADED.get(section.key, "本文")
 
 
-def missing_parts(
-    statement: Statement, sections: Sequence[StatementSection], *, has_letterhead: bool
-) -> list[Obstacle]:
+def missing_parts(statement: Statement, sections: Sequence[StatementSection], *, has_letterhead: bool) -> list[Blocker]:
     """All that is missing, in the order of the paper. A section that is not saved yet is one of a newer layout."""
     empty = letterhead_gaps(statement, sections) if has_letterhead else {}
-    found = [Obstacle.in_field(field, label, "未入力です") for field, label in empty.items()]
+    found = [Blocker.in_field(field, label, "未入力です") for field, label in empty.items()]
     for row in sections:
         field = f"text_{row.key}"
         label = label_of(row)
         if row.is_removed or field in empty:
             continue
         if statement.law and statement.pk and row.pk is None:
-            found.append(Obstacle.in_field(field, label, "様式に追加された項目です。確認して保存してください"))
+            found.append(Blocker.in_field(field, label, "様式に追加された項目です。確認して保存してください"))
         elif _is_required(statement.kind, row) and not _is_answered(statement.kind, row):
             way_out = "。まだ分からない場合は、「未判明」にチェックを入れ、追完の予定日を入力してください"
             words = "内容の入力が必要です" + way_out * (statement.kind == StatementKind.FINAL and row.key in OPEN_KEYS)
-            found.append(Obstacle.in_field(field, label, words))
+            found.append(Blocker.in_field(field, label, words))
         elif has_blank(row.text):
-            found.append(Obstacle.in_field(field, label, f"「{TO_FILL}」が残っています"))
+            found.append(Blocker.in_field(field, label, f"「{TO_FILL}」が残っています"))
     return [*found, harm.UNANSWERED] if harm.lacks_harm(statement) else found
 
 
@@ -106,14 +104,14 @@ def letterhead_gaps(statement: Statement, sections: Iterable[StatementSection]) 
     return {
         field: letterhead.REQUIRED[key]
         for key, (field, text) in parts.items()
-        if not letters(text) or (has_blank(text) and not field.startswith("text_"))
+        if not alphanumerics(text) or (has_blank(text) and not field.startswith("text_"))
     }
 
 
-def absent_items(kind: str, sections: Sequence[StatementSection]) -> list[Obstacle]:
+def absent_items(kind: str, sections: Sequence[StatementSection]) -> list[Blocker]:
     """The items of the law that an edited layout has taken out of a sheet of `kind`, by their keys."""
     keys = {row.key for row in sections}
-    return [Obstacle.in_field(f"text_{key}", key, "様式にありません") for key in ITEMS.get(kind, ()) if key not in keys]
+    return [Blocker.in_field(f"text_{key}", key, "様式にありません") for key in ITEMS.get(kind, ()) if key not in keys]
 
 
 def is_named_gap(text: str) -> bool:
@@ -125,7 +123,7 @@ def states_a_fact(text: str) -> bool:
     """Whether an answer says more than that something is not known, or that there is none."""
     is_open = is_named_gap(text) or re.fullmatch(f"(現在|現時点)?(では?|は)?、?{LEFT_OPEN}.*", text.strip())
     is_blank = has_blank(text) or text == NOT_STATED
-    return _says_something(text) and not (is_open or is_blank or letters(text) in _NOTHING)
+    return _says_something(text) and not (is_open or is_blank or alphanumerics(text) in _NOTHING)
 
 
 def _is_required(kind: str, row: StatementSection) -> bool:
@@ -142,7 +140,7 @@ def is_item(kind: str, row: StatementSection) -> bool:
 def _is_answered(kind: str, row: StatementSection) -> bool:
     text = row.text
     if kind != StatementKind.FINAL or row.follow_up_on:
-        return bool(letters(text) or row.follow_up_on)
+        return bool(alphanumerics(text) or row.follow_up_on)
     if row.key == "occurred" and text == row.drafted == occurrence.UNKNOWN:  # the incident itself says so
         return True
     if gap := _NAMED_GAP.fullmatch(unicodedata.normalize("NFKC", text).strip()):
@@ -152,5 +150,5 @@ def _is_answered(kind: str, row: StatementSection) -> bool:
 
 
 def _says_something(text: str) -> bool:
-    said = letters(text)
+    said = alphanumerics(text)
     return bool(said) and said not in _FILLERS and _ENDINGS.sub("", said) not in _FILLERS

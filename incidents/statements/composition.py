@@ -7,8 +7,6 @@ the case can say (a telephone number) is marked to be filled in.
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from incidents.account.facts import cause_words
-from incidents.account.versions import damage_sentence
 from incidents.models import (
     Counted,
     IncidentStatus,
@@ -18,15 +16,17 @@ from incidents.models import (
 )
 from incidents.models.quantities import count_words
 from incidents.models.statements import UNKNOWN_YET
-from incidents.publication import substitutes
-from incidents.statements import citing
+from incidents.public_explanation.facts import cause_words
+from incidents.public_explanation.versions import damage_sentence
+from incidents.publication import substitute_notices
+from incidents.statements import citations
+from incidents.statements.contact_lines import reported_lines
 from incidents.statements.facts import Facts
 from incidents.statements.form_items import LAW, WITHDRAWN
 from incidents.statements.harm import harm_line, receiver_line
 from incidents.statements.joint_sections import Drafted
 from incidents.statements.measure_notes import DONE, measure_note
-from incidents.statements.telling_lines import reported_lines
-from nerima_core.common.leaks import DATA_NAMES, NOTICE_ARTICLES, Law
+from nerima_core.common.breach_rules import DATA_NAMES, NOTICE_ARTICLES, Law
 from nerima_core.common.publication import awaits_upload
 from nerima_core.common.wareki import format_date
 
@@ -146,7 +146,7 @@ def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
         number = f"{incident.exempt_persons:,}名：" if incident.exempt_persons else ""
         lines += [number + _exemption(facts), incident.substitute_measure]
-        if facts.is_substitute_done and not substitutes.is_in_doubt(incident):
+        if facts.is_substitute_done and not substitute_notices.is_in_doubt(incident):
             lines[-1] += DONE
     return "\n".join(filter(None, lines))
 
@@ -156,7 +156,7 @@ def _exemption(facts: Facts) -> str:
     label = facts.incident.get_notice_exemption_display()
     ground, _, number = label.removesuffix("）").partition("（")
     clause = number if facts.law == Law.ACT else "ただし書"
-    return f"{ground}（{citing.in_full(NOTICE_ARTICLES[Law(facts.law)])}{clause}）"
+    return f"{ground}（{citations.in_full(NOTICE_ARTICLES[Law(facts.law)])}{clause}）"
 
 
 def _publication(facts: Facts, spec: Spec, wording: Wording) -> str:

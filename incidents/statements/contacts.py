@@ -9,17 +9,17 @@ from django.db.models.functions import Length
 from django.utils import timezone
 
 from incidents.models import LEAK_REPORTS, Statement, StatementSection
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.organization.models import Assignment, Role, User
 from nerima_core.organization.models.departments import Department, successors_on
 from nerima_core.organization.models.users import in_service
-from nerima_core.printing.prose.filling import TO_FILL, letters
+from nerima_core.printing.prose.placeholders import TO_FILL, alphanumerics
 
 _SCHOOL = re.compile("(学校|幼稚園|保育園|こども園|一貫校)$")
 _PERSONAL_LINE = re.compile(r"^(担当者|メール)[ 　:：]+(.*)$", re.MULTILINE)
 
 
-@read_once
+@request_cached
 def contact_on(contact: str, day: date) -> str:
     """With the present name of each renamed 課, and the successors of each that is gone by `day`.
 
@@ -63,11 +63,13 @@ def leavers_in(contact: str) -> list[str]:
     """Return the former officers whom a report's contact names, in full or by a family name that no successor has."""
     if not contact or f"担当者　{TO_FILL}" in contact:
         return []
-    named = {letters(value) for _, value in _PERSONAL_LINE.findall(contact)}
+    named = {alphanumerics(value) for _, value in _PERSONAL_LINE.findall(contact)}
     officers = _officers()
     present = {name.split()[0] for name, is_present in officers if is_present}
     leavers = [name for name, is_present in officers if not is_present and (name, True) not in officers]
-    return [name for name in leavers if letters(name) in letters(contact) or name.split()[0] in named - present]
+    return [
+        name for name in leavers if alphanumerics(name) in alphanumerics(contact) or name.split()[0] in named - present
+    ]
 
 
 def without_leavers(contact: str) -> str:
@@ -75,10 +77,10 @@ def without_leavers(contact: str) -> str:
     return _PERSONAL_LINE.sub(rf"\1　{TO_FILL}", contact) if leavers_in(contact) else contact
 
 
-@read_once
+@request_cached
 def _officers() -> list[tuple[str, bool]]:
     """Return the name of everybody who has worked in the office, and whether they still do."""
     ever = Assignment.history.filter(role=Role.OFFICE).values("user_id")
     today = Assignment.objects.as_of(timezone.localdate()).filter(in_service("user__"), role=Role.OFFICE)
     users = User.objects.filter(pk__in=ever).annotate(is_present=Exists(today.filter(user=OuterRef("pk"))))
-    return [(name, is_present) for name, is_present in users.values_list("name", "is_present") if letters(name)]
+    return [(name, is_present) for name, is_present in users.values_list("name", "is_present") if alphanumerics(name)]

@@ -6,7 +6,7 @@ from datetime import date
 
 from django.db.models import OuterRef, Subquery
 
-from incidents.cases.standing_rows import rows_of
+from incidents.cases.active_rows import rows_of
 from incidents.duties import found_heads
 from incidents.models import (
     Audience,
@@ -23,8 +23,8 @@ from incidents.models.quantities import count_words
 from incidents.models.statements import SEQUEL_MARK
 from incidents.statements.joint_releases import statements_about
 from incidents.timeline.printed_rows import Entry, in_order
-from nerima_core.common.leaks import Head
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.breach_rules import ReportCriterion
+from nerima_core.common.request_cache import request_cached
 from nerima_core.dispatches.models import Dispatch
 
 
@@ -38,7 +38,7 @@ class Facts:
     figures: dict[str, list[str]]
     measures: Sequence[Measure]
     tellings: Sequence[Telling]  # the contacts with the persons
-    heads: Sequence[Head]
+    heads: Sequence[ReportCriterion]
     released_on: Sequence[date]  # the days of its press releases
     releases: Sequence[tuple[date, bool]] = ()  # each day, and whether it is that of a 続報
     notices: Sequence[Statement] = ()  # its sent letters, each with the `options` and the `way` of its dispatch
@@ -54,7 +54,7 @@ def quantities_of(incident: Incident) -> list[Quantity]:
     return rows_of(Quantity, (incident.pk,))
 
 
-@read_once
+@request_cached
 def facts_of(incident: Incident, day: date) -> Facts:
     """The facts of a case for a paper of `day`, in six statements; what was yet to come on that day is not in it."""
     quantities = quantities_of(incident)

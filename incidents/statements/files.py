@@ -3,7 +3,7 @@
 from django.db.models import Q
 
 from incidents.models import Incident
-from nerima_core.files import issued, purposes
+from nerima_core.files import issued_pdfs, purposes
 from nerima_core.files.kinds import MEGABYTE, FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.files.purposes import Reach
@@ -19,7 +19,9 @@ def register_statement_files() -> None:
     pdfs = frozenset({FileType.PDF})
     purposes.register(purposes.Purpose(STATEMENT, "事故の書類", pdfs, LIMIT, _may_read, reach=Reach.GENERATED))
     purposes.register(
-        purposes.Purpose(NOTICE, "本人への通知", pdfs, LIMIT, _may_read, opens=issued.unsealed, reach=Reach.GENERATED)
+        purposes.Purpose(
+            NOTICE, "本人への通知", pdfs, LIMIT, _may_read, opens=issued_pdfs.unsealed, reach=Reach.GENERATED
+        )
     )
 
 

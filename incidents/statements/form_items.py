@@ -8,11 +8,10 @@ from datetime import date
 
 from django.utils import timezone
 
-from incidents.account.versions import public_actor
 from incidents.cases.contractors import contract_of
 from incidents.duties import found_heads
-from incidents.duties.holders import holders_of
-from incidents.duties.scope import read_scope
+from incidents.duties.applicable_laws import read_scope
+from incidents.duties.responsible_organs import holders_of
 from incidents.duties.standing import duties_of
 from incidents.models import (
     LEAK_REPORTS,
@@ -24,20 +23,21 @@ from incidents.models import (
     StatementSection,
 )
 from incidents.models.statements import NOT_STATED, UNKNOWN_YET
-from incidents.statements import citing
+from incidents.public_explanation.versions import public_actor
+from incidents.statements import citations
+from incidents.statements.date_wording import known_days, occurred_words
 from incidents.statements.facts import Facts
-from incidents.statements.particulars import known_days, occurred_words
-from incidents.statements.remarks import remarks_in
+from incidents.statements.internal_remarks import remarks_in
 from nerima_core.common import municipality
-from nerima_core.common.leaks import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
+from nerima_core.common.breach_rules import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
 from nerima_core.common.regime import Body
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date
 from nerima_core.files.likely_names import find_names
 from nerima_core.organization.models import Department
 from nerima_core.organization.municipality import organ_name, signature
 from nerima_core.printing import letterhead
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from registry.records.partners.names import partner_named
 
 LAW = "law"  # the key of what stands for {law} in a layout
@@ -63,7 +63,7 @@ def sender(statement: Statement) -> Department | None:
     return _department(bound[0].department or 0) if bound else None
 
 
-@read_once
+@request_cached
 def _department(key: int) -> Department:
     return Department.objects.select_related("parent__parent__parent").get(pk=key)
 
@@ -77,14 +77,14 @@ def other_organ(statement: Statement) -> str:
 
 def signer(statement: Statement) -> str:
     """The 実施機関 with its head on the day of the paper."""
-    return read_once(signature)(sender(statement), statement.paper_day)
+    return request_cached(signature)(sender(statement), statement.paper_day)
 
 
 def notice_basis(incident: Incident) -> str:
     """Return the articles that ask for a notice to the persons."""
     laws = read_scope(incident, is_answered=True).laws
     found = {head.law for head in found_heads(incident)}
-    return "および".join(citing.in_full(NOTICE_ARTICLES[law]) for law in laws if law in found)
+    return "および".join(citations.in_full(NOTICE_ARTICLES[law]) for law in laws if law in found)
 
 
 def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
@@ -96,10 +96,10 @@ def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
     by_guideline = statement.law == Law.MY_NUMBER and not heads
     is_open = not heads and duties_of(incident, timezone.localdate()).is_unsettled_under(statement.law)
     found = {
-        LAW: GUIDELINE if by_guideline else citing.in_full(str(Law(statement.law).label)),
+        LAW: GUIDELINE if by_guideline else citations.in_full(str(Law(statement.law).label)),
         "report_type": _report_type(statement.kind, earlier),
         "reporter": f"{organ_name(sender(statement))}\n所在地　{ours.address or TO_FILL}{_facilities(statement)}",
-        "heads": citing.heads_in_full(heads) or _no_head(incident, statement.law, is_open=is_open),
+        "heads": citations.heads_in_full(heads) or _no_head(incident, statement.law, is_open=is_open),
         "occurred": occurred_words(incident),
         "discovered": _discovered(incident),
         "finder": incident.finder,
@@ -148,7 +148,7 @@ def _issued_before(statement: Statement) -> list[Statement]:
     return [row for row in others if not (row.issued_on == statement.issued_on and row.pk > statement.pk)]
 
 
-@read_once
+@request_cached
 def _left_by(incident: Incident, day: date) -> list[Statement]:
     return list(incident.statements.as_of(day, with_cancelled=True))
 
@@ -161,7 +161,7 @@ def last_reported(report: Statement) -> list[StatementSection]:
     return _sections_of(reports[-1]) if reports else []
 
 
-@read_once
+@request_cached
 def _sections_of(report: Statement) -> list[StatementSection]:
     return list(report.sections.filter(is_removed=False))
 
@@ -188,7 +188,7 @@ def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
 
 
 def _no_head(incident: Incident, law: str, *, is_open: bool) -> str:
-    rule = citing.in_full(next(head.article for head in HEADS if head.law == law)).rpartition("第")[0]
+    rule = citations.in_full(next(head.article for head in HEADS if head.law == law)).rpartition("第")[0]
     if is_open:
         return f"報告対象事態（{rule}各号）への該当：未判定"
     if incident.is_all_clear:

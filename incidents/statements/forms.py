@@ -6,13 +6,12 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from incidents.account.standing import standing_of
 from incidents.cases.forms.counts import CountForm
 from incidents.cases.forms.facts import NOT_KNOWN
 from incidents.cases.forms.items import ANSWER, ItemsForm
 from incidents.ditto import is_ditto
 from incidents.duties import owed_laws
-from incidents.duties.scope import read_scope
+from incidents.duties.applicable_laws import read_scope
 from incidents.models import (
     LEAK_REPORTS,
     Incident,
@@ -26,6 +25,7 @@ from incidents.models import (
 from incidents.models.choices import MEDIA
 from incidents.models.incidents import HARMS
 from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
+from incidents.public_explanation.status import explanation_status
 from incidents.statements.checks import has_letterhead, sections_to_edit
 from incidents.statements.choice_forms import ChoicesForm
 from incidents.statements.completeness import (
@@ -35,7 +35,10 @@ from incidents.statements.completeness import (
     missing_parts,
     states_a_fact,
 )
-from incidents.statements.completion import (
+from incidents.statements.contacts import last_mail_address
+from incidents.statements.form_items import DATED_AT_ISSUE, unreported
+from incidents.statements.joint_releases import candidates
+from incidents.statements.missing_facts import (
     COLUMNS,
     Counts,
     answered_since,
@@ -43,22 +46,19 @@ from incidents.statements.completion import (
     measure_lines,
     unknown_facts,
 )
-from incidents.statements.contacts import last_mail_address
-from incidents.statements.form_items import DATED_AT_ISSUE, unreported
-from incidents.statements.joint_releases import candidates
 from incidents.statements.open_items import DAY, OpenItemsForm
 from incidents.timeline.chronicle_reading import Line
+from nerima_core.common.breach_rules import Law
 from nerima_core.common.formfields import RowsChosenField, WholeDateField
-from nerima_core.common.leaks import Law
 from nerima_core.common.validators import long_text, reason_text
-from nerima_core.common.values.dates import Side
+from nerima_core.common.values.dates import DateDirection
 from nerima_core.common.wareki import format_date
+from nerima_core.organization.features import is_on
 from nerima_core.organization.models import User
-from nerima_core.organization.modules import is_on
 from nerima_core.printing.letterhead import NO_SEAL, SEALS
-from nerima_core.printing.prose.cleaning import clean
-from nerima_core.printing.prose.filling import TO_FILL, has_blank
-from nerima_core.web.forms import ECHO, CaseForm, area, day_box, text_box
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.placeholders import TO_FILL, has_blank
+from nerima_core.web.forms import ECHO, TwoColumnForm, date_field, textarea_field, textarea_widget
 
 _HINTS = {
     Style.TIMELINE: "1行に1つ、「日付｜内容」。日付を空けると上の行と同じ日、「｜」のない行は日の行になります。",
@@ -81,7 +81,7 @@ _MEASURE_DAYS = {"measures_due_on": "再発防止策の実施期限", "measures_
 _BLANK = re.compile(rf"(\S+)　{TO_FILL}")
 
 
-class DraftStatementForm(CaseForm):
+class DraftStatementForm(TwoColumnForm):
     """書類の作成."""
 
     optional_notes = {"law": "委員会への報告では必須"}
@@ -93,7 +93,7 @@ class DraftStatementForm(CaseForm):
         required=False,
         help_text="報告義務のない事故を、個人情報保護委員会に報告する場合に選択します。",
     )
-    paper_day = day_box("書類の日付", help_text=f"この日の様式で作成します。{DATED_AT_ISSUE}")
+    paper_day = date_field("書類の日付", help_text=f"この日の様式で作成します。{DATED_AT_ISSUE}")
     others = RowsChosenField(
         label="併せて発表する事故",
         queryset=Incident.objects.none(),
@@ -187,7 +187,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
     def _offer_texts(self, sections: list[StatementSection]) -> tuple[str, ...]:
         """Add a field for each text that has none yet, and return the names of those to fold away."""
         self.fields["title"] = forms.CharField(label="件名", max_length=200, required=False)
-        self.fields["paper_day"] = day_box("書類の日付", required=False, help_text=DATED_AT_ISSUE)
+        self.fields["paper_day"] = date_field("書類の日付", required=False, help_text=DATED_AT_ISSUE)
         names = []
         for section in sections:
             name = f"text_{section.key}"
@@ -284,7 +284,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         columns.append("summary")  # in view: only the Commission reads the department's own words
         for name in (*HARMS, "recovery", "recovery_note", *columns):
             column = Incident._meta.get_field(name)
-            options: dict[str, Any] = {"widget": area(2), "validators": column.validators}
+            options: dict[str, Any] = {"widget": textarea_widget(2), "validators": column.validators}
             if column.max_length:
                 del options["widget"]
             if column.choices:
@@ -295,7 +295,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         self.fields["fact_recovery_note"].help_text = "例：受信者に削除を依頼し、削除を確認しました。"
         unread = self._point_out_texts([name for name in ("recovery_note", *columns) if name != "secondary_damage"])
         if "events" in keys and "events" not in self.unknown:
-            self.fields["more_events"] = text_box("経緯の追加", 2, required=False, help_text=_EVENTS_HELP)
+            self.fields["more_events"] = textarea_field("経緯の追加", 2, required=False, help_text=_EVENTS_HELP)
         return (*(name for name in folded if name not in unread), "more_events")
 
     def _point_out_texts(self, columns: list[str]) -> list[str]:
@@ -304,7 +304,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         names = [f"fact_{name}" for name in columns if unreported(self.statement, getattr(incident, name))]
         for name in names:
             self.fields[name].help_text = _GOES_OUT
-        account = standing_of(incident).account if "cause" in columns else None
+        account = explanation_status(incident).account if "cause" in columns else None
         if account and account.cause != incident.cause:
             self.fields["fact_cause"].help_text += f"対外説明の原因：{account.cause}"
         return names
@@ -347,7 +347,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             self._ask(section, is_fact=False)
             return "text_contact"
         lines = [line for line in self.templates[section.key] if not has_blank(line)]
-        self.fields["contact_lines"] = text_box(
+        self.fields["contact_lines"] = textarea_field(
             section.heading,
             max(2, len(lines)),
             required=False,
@@ -388,7 +388,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
                 label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect
             )
             name = "二次被害の内容"
-        self.fields[f"text_{section.key}"] = text_box(
+        self.fields[f"text_{section.key}"] = textarea_field(
             name,
             max(2, section.text.count("\n") + 1),
             required=False,
@@ -396,7 +396,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             help_text=hint,
         )
         if is_fact and section.key == "measures":
-            self.fields |= {name: day_box(label, required=False) for name, label in _MEASURE_DAYS.items()}
+            self.fields |= {name: date_field(label, required=False) for name, label in _MEASURE_DAYS.items()}
         if is_fact and section.text == section.drafted == UNKNOWN_YET:  # the mark beside the field prints that
             self.initial[f"text_{section.key}"] = ""
         if is_fact and section.drafted == UNKNOWN_YET:
@@ -407,7 +407,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         text: str = self.cleaned_data["text_discovered"]
         if "discovered" not in self.unknown or text in ("", UNKNOWN_YET) or is_named_gap(text):
             return text
-        return format_date(WholeDateField(side=Side.PAST).clean(text))
+        return format_date(WholeDateField(side=DateDirection.PAST).clean(text))
 
     def clean_text_cause(self) -> str:
         """The case refuses 「同上」 as its cause."""

@@ -3,9 +3,9 @@
 from incidents.models import Incident, IncidentStatus, Recipient, Statement, StatementKind
 from incidents.models.choices import Harm
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.web.obstacles import Obstacle
+from nerima_core.web.blockers import Blocker
 
-UNANSWERED = Obstacle.in_field("fact_leakage", "漏えい・滅失・毀損", "どれが起きたか、または「なし」の選択が必要です")
+UNANSWERED = Blocker.in_field("fact_leakage", "漏えい・滅失・毀損", "どれが起きたか、または「なし」の選択が必要です")
 
 
 def has_harm(incident: Incident) -> bool:

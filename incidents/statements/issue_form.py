@@ -7,16 +7,16 @@ from django import forms
 from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.models import LEAK_REPORTS, Reach, Statement
 from incidents.statements.paper_kind import RECIPIENTS
-from incidents.statements.paper_names import doubtful_words
+from incidents.statements.personal_name_check import doubtful_words
 from incidents.statements.recipients import notice_recipients, sequel_size
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.web.forms import LockedForm
+from nerima_core.web.forms import TwoColumnLockForm
 
 _FIRST = "first"  # those who have had no notice, where others are owed an addition. Reach.OWED counts both
 _BOTH = "上の両方"
 
 
-class IssueForm(LockedForm):
+class IssueForm(TwoColumnLockForm):
     """書類の発出."""
 
     allow_missing = forms.BooleanField(

@@ -7,9 +7,9 @@ from django.db.models import Q, QuerySet
 
 from incidents.models import Incident, IncidentStatus, JointIncident, Publication, Statement, StatementKind
 from incidents.models.statements import StatementQuerySet
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 
@@ -30,7 +30,7 @@ def incidents_of(statement: Statement) -> list[Incident]:
     return [statement.incident, *(_joined(statement) if is_release else ())]
 
 
-@read_once
+@request_cached
 def _joined(release: Statement) -> list[Incident]:
     return [row.incident for row in release.joint.select_related("incident")]
 

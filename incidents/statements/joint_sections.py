@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from incidents.models import Style
-from nerima_core.printing.prose.cleaning import BAR
+from nerima_core.printing.prose.paste_cleanup import BAR
 
 CASE = "case"  # the key of the section that begins an incident, before its number
 _FULL = str.maketrans("0123456789", "０１２３４５６７８９")

@@ -7,11 +7,11 @@ from django.utils import timezone
 
 from incidents.models import Incident, Statement, StatementKind, StatementSection
 from incidents.models.statements import disposed_incidents
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.files.models import StoredFile
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 def give_key(statement: Statement) -> None:
@@ -30,7 +30,7 @@ def erase(incident: int, on: date, actor: Actor) -> int:
     """Destroy the key and the PDFs under it; how many rows' texts became unreadable."""
     Incident.objects.select_for_update().get(pk=incident)
     for key in _keys(incident):  # two, where the first two notices were drafted in one moment
-        issued.discard_under(key, action="decide_disposal", actor=actor, at=timezone.now())
+        issued_pdfs.discard_under(key, action="decide_disposal", actor=actor, at=timezone.now())
         key.erase(timezone.now())
     sections = StatementSection.objects.filter(statement__incident=incident).exclude(sealed="")
     return Statement.objects.filter(incident=incident).exclude(sealed="").count() + sections.count()

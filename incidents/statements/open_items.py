@@ -10,12 +10,12 @@ from django.utils import timezone
 from incidents.models import StatementKind, StatementSection
 from incidents.statements.completeness import OPEN_KEYS
 from nerima_core.common.wareki import format_date
-from nerima_core.web.forms import CaseForm, day_box
+from nerima_core.web.forms import TwoColumnForm, date_field
 
 DAY = "follow_up_on"
 
 
-class OpenItemsForm(CaseForm):
+class OpenItemsForm(TwoColumnForm):
     """The base of a paper's forms."""
 
     def ask_open_items(self, kind: str, sections: Iterable[StatementSection]) -> None:
@@ -30,7 +30,7 @@ class OpenItemsForm(CaseForm):
                 order.insert(order.index(text) + 1, name)
         if rows:
             day = next((format_date(row.follow_up_on) for row in rows if row.follow_up_on), "")
-            self.fields[DAY] = day_box("追完の予定日", required=False, initial=day, help_text="確報に記載します。")
+            self.fields[DAY] = date_field("追完の予定日", required=False, initial=day, help_text="確報に記載します。")
             self.optional_notes = self.optional_notes | {DAY: "未判明の項目がある場合に入力"}
             self.order_fields(order)
 

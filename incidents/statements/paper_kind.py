@@ -8,30 +8,30 @@ from typing import Any
 from django.db.models import Exists, Min, Model, OuterRef, QuerySet
 from django.urls import reverse
 
-from incidents.audiences.messages import COMMISSION
-from incidents.audiences.updates import changes_since
+from incidents.external_documents import bundled_drafts, drafts
+from incidents.external_documents import services as outward
+from incidents.external_documents.composition import ANNOUNCED, announced_on
+from incidents.follow_up_notices.sent_notices import COMMISSION
+from incidents.follow_up_notices.updates import changes_since
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.tellings import WRITTEN_TO_BEFORE, Audience, Means, Reach, ReportKind, Telling
-from incidents.outward import companions, drafts
-from incidents.outward import services as outward
-from incidents.outward.composition import ANNOUNCED, announced_on
 from incidents.publication.services.postings import post_announced, take_down_outdated
 from incidents.publication.services.publishing import is_published, publish_announced, published_with
-from incidents.statements import form_items, services, typed_texts
-from incidents.statements.cautions import cautions_of
+from incidents.statements import form_items, layout_omissions, services
 from incidents.statements.changes import changes_of, dated, facts_day, head_facts
 from incidents.statements.checks import finished_page, known_day
+from incidents.statements.draft_warnings import cautions_of
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.report_contacts import contact_for, is_left_report
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind
 from nerima_core.dispatches.models import Dispatch, Way
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.rows import of_draft
-from nerima_core.history.facts import ChangedFact, Fact
-from nerima_core.history.writing import Actor
+from nerima_core.dispatches.services.locks import dispatch_for_draft
+from nerima_core.history.fact_snapshots import ChangedFact, Fact
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.municipality import organ_name
 
 _COMMISSION = {"audience": Audience.STATE, "name": COMMISSION, "means": Means.FORM, "is_commission": True}
@@ -49,9 +49,9 @@ _WAYS: Mapping[str, Sequence[str]] = {
 CANCELLED = "事故取消済"
 
 
-@read_once
+@request_cached
 def stored_statement(key: int) -> Statement:
-    """A page that has read the paper already says so with `repeated_reads.remember`."""
+    """A page that has read the paper already says so with `request_cache.remember`."""
     return Statement.objects.get(pk=key)
 
 
@@ -82,7 +82,7 @@ class Statements(PaperKind):
         return reverse("view_incident", args=[dispatch.case], query={"paper": dispatch.row})
 
     def facts(self, row: Statement) -> list[Fact]:
-        return head_facts(dated(row, facts_day(row, of_draft(self, row))))
+        return head_facts(dated(row, facts_day(row, dispatch_for_draft(self, row))))
 
     def changes(self, row: Statement, dispatch: Dispatch) -> list[ChangedFact]:
         return changes_of(row, dispatch, facts_day(row, dispatch))
@@ -114,14 +114,14 @@ class Statements(PaperKind):
         services.require_ready(row, on, actor)
 
     def bundle(self, row: Statement) -> list[Statement]:
-        return companions.bundle_of(row)
+        return bundled_drafts.bundle_of(row)
 
     def to_submit(self, row: Statement) -> list[Statement]:
-        papers = companions.bundle_of(row)
+        papers = bundled_drafts.bundle_of(row)
         return papers if len({paper.account_version_id for paper in papers}) == 1 else [row]
 
     def issued_lead(self, row: Statement) -> Dispatch | None:
-        return companions.issued_lead(row)
+        return bundled_drafts.issued_lead(row)
 
     def cautions(self, row: Any) -> Iterator[str]:
         yield from cautions_of(row)
@@ -134,7 +134,7 @@ class Statements(PaperKind):
     def layout_use(self, row: Statement, options: Options) -> LayoutUse | None:
         if row.status != PaperStatus.DRAFT:
             return None
-        return typed_texts.layout_use(row) if row.law else drafts.layout_use(row)
+        return layout_omissions.layout_use(row) if row.law else drafts.layout_use(row)
 
     def may_go_first(self, row: Any) -> bool:
         """A 確報 that has left can only be approved afterwards."""

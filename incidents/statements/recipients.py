@@ -3,17 +3,17 @@
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from incidents.audiences.messages import logs_of
-from incidents.audiences.sequels import sequel_readers
 from incidents.duties.facts import persons_of
-from incidents.duties.groups import Groups
+from incidents.duties.notice_groups import Groups
 from incidents.duties.standing import duties_of
+from incidents.follow_up_notices.follow_up_texts import sequel_readers
+from incidents.follow_up_notices.sent_notices import logs_of
 from incidents.models import Certainty, Incident, Reach, Statement
 from incidents.models.quantities import total_persons
 from incidents.statements.facts import quantities_of
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.dispatches.services.locks import dispatch_for_draft
 
 
 def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
@@ -64,4 +64,4 @@ def _checked_reach(statement: Statement, reach: str, persons: int | None) -> str
 
 
 def _replaced(statement: Statement) -> Dispatch | None:
-    return of_draft(kinds.get(Statement.PAPER_KIND), statement).replaces
+    return dispatch_for_draft(kinds.get(Statement.PAPER_KIND), statement).replaces

@@ -1,6 +1,7 @@
 """Finds the contacts that say that a 速報 or 確報 was made, while no paper here stands for it.
 
-Such a contact settles nothing. It leads the office to `departures.begin_left_report`, and becomes that report's line.
+Such a contact settles nothing. It leads the office to `backdated_drafts.begin_left_report`, and becomes that report's
+line.
 """
 
 from datetime import date
@@ -9,17 +10,17 @@ from django.db.models import Exists, IntegerField, OuterRef, QuerySet, Subquery
 from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
 
-from incidents.audiences.updates import paper_updates
 from incidents.duties.standing import Duties
+from incidents.follow_up_notices.updates import paper_updates
 from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, Telling
 from incidents.models.tellings import ReportKind
 from incidents.statements.changes import has_left
-from nerima_core.common.leaks import Law
+from nerima_core.common.breach_rules import Law
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.dispatches.services.locks import dispatch_for_draft
 
 KINDS: dict[str, StatementKind] = {ReportKind.PROMPT: StatementKind.PROMPT, ReportKind.FINAL: StatementKind.FINAL}
 
@@ -71,11 +72,11 @@ def contact_for(report: Statement, day: date, *, is_left: bool = False) -> Telli
 def is_left_report(report: Statement) -> bool:
     """Return whether the office has said that it went out before it was entered here."""
     if report.status == PaperStatus.DRAFT:
-        return has_left(report, of_draft(kinds.get(report.PAPER_KIND), report))
+        return has_left(report, dispatch_for_draft(kinds.get(report.PAPER_KIND), report))
     return any(has_left(report, dispatch) for dispatch in Dispatch.objects.of(report.PAPER_KIND, report.pk))
 
 
-def departure_options(report: Statement, particulars: Particulars) -> dict[str, object]:
+def departure_options(report: Statement, particulars: IssueDetails) -> dict[str, object]:
     """Return what the Dispatch of a report that is entered as having left keeps beyond its issue."""
     day = particulars.sent_on
     if report.kind not in LEAK_REPORTS or day is None:

@@ -8,14 +8,14 @@ from typing import Any
 from incidents.models import Counted, Measure, Quantity, Statement, StatementSection
 from incidents.models.quantities import count_words
 from incidents.statements.checks import drafted_from, sections_to_edit, wording_of
-from incidents.statements.completion import (
+from incidents.statements.facts import Facts, facts_of
+from incidents.statements.missing_facts import (
     columns_of,
     event_lines,
     measure_lines,
     typed_facts,
 )
-from incidents.statements.facts import Facts, facts_of
-from incidents.statements.merging import refreshed
+from incidents.statements.text_merge import refreshed
 from incidents.timeline.printed_rows import Entry, in_order
 
 

@@ -10,13 +10,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Model
 
-from incidents.audiences import sequels
-from incidents.audiences.services import record_paper
-from incidents.cases.services.receipts import receipt_number_of
+from incidents.cases.services.numbering import receipt_number_of
+from incidents.external_documents import drafts
+from incidents.external_documents.composition import ANNOUNCED, announced_on, is_part
+from incidents.follow_up_notices import follow_up_texts
+from incidents.follow_up_notices.services import record_paper
 from incidents.models import Incident, IncidentStatus, JointIncident, Statement, StatementKind, StatementSection
 from incidents.models.statements import PROMPT_MARK, SEQUEL_MARK, WORDING_EDITION
-from incidents.outward import drafts
-from incidents.outward.composition import ANNOUNCED, announced_on, is_part
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
 from incidents.rereading.services import require_reread
@@ -40,27 +40,27 @@ from incidents.statements.checks import (
 from incidents.statements.contacts import without_leavers
 from incidents.statements.files import NOTICE, STATEMENT
 from incidents.statements.joint_releases import incidents_of
-from incidents.statements.merging import refreshed
 from incidents.statements.notice_keys import give_key
-from incidents.statements.paper_names import require_no_names
+from incidents.statements.personal_name_check import require_no_names
 from incidents.statements.recipients import addressed_by
 from incidents.statements.report_contacts import departure_options
 from incidents.statements.sheets import code_of
+from incidents.statements.text_merge import refreshed
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services import approvals, issues
-from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
-from nerima_core.dispatches.services.rows import of_draft
-from nerima_core.files import issued
+from nerima_core.dispatches.services import approvals, issuance
+from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.dispatches.services.locks import dispatch_for_draft
+from nerima_core.files import issued_pdfs
 from nerima_core.files import services as files
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import ChangedFact, FactsChanged, changes
-from nerima_core.history.writing import Actor
+from nerima_core.history.fact_snapshots import ChangedFact, FactsChanged, changes
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.municipality import organ_name
-from nerima_core.printing import imprint, output, sheets
+from nerima_core.printing import document_info, output, sheets
 from nerima_core.printing.letterhead import NO_SEAL
 
 _COPIED = ("key", "heading", "style", "text", "drafted", "follow_up_on", "is_asked")
@@ -85,8 +85,8 @@ def compose_statement(
         row.account_version = drafts.version_for(incident, kind)
         head = drafts.head_of(row, drafts.subjects_of(row, [incident, *others]))
     row.title, row.issuer = head["title"], head["issuer"]
-    if sequels.is_interim(row):
-        row.title = sequels.sequel_title(row.title)
+    if follow_up_texts.is_interim(row):
+        row.title = follow_up_texts.sequel_title(row.title)
         row.is_interim_report = True
     if has_letterhead(row):
         row.seal, row.receipt_number = NO_SEAL, incident.receipt_number
@@ -248,7 +248,7 @@ def take_facts(statement: Statement, actor: Actor) -> None:
 
 
 def set_day(row: Statement, day: date) -> None:
-    """For `issues.issue`; unsaved. Raises DomainError, also where the facts of `day` are others."""
+    """For `issuance.issue`; unsaved. Raises DomainError, also where the facts of `day` are others."""
     require_same_sections(row, day)
     if found := _changes(row, day):
         raise FactsChanged(found, f"「編集」で、書類の日付を{format_date(day)}に改めてください。")
@@ -256,7 +256,7 @@ def set_day(row: Statement, day: date) -> None:
 
 
 def _dispatch(row: Statement) -> Dispatch:
-    return of_draft(kinds.get(row.PAPER_KIND), row)
+    return dispatch_for_draft(kinds.get(row.PAPER_KIND), row)
 
 
 def _changes(row: Statement, day: date) -> list[ChangedFact]:
@@ -273,7 +273,7 @@ def issue_statement(
     allow_missing: bool = False,
     records_telling: bool = False,
     persons: int | None = None,
-    particulars: Particulars = NO_PARTICULARS,
+    particulars: IssueDetails = NO_PARTICULARS,
     reach: str = "",
     publishes: bool = False,
     posts: bool = False,
@@ -298,7 +298,7 @@ def issue_statement(
         row.coverage = addressed_by(row, persons, reach)
     issued_on = particulars.sent_on or on
     departure = departure_options(row, particulars)
-    with issues.issue(row.PAPER_KIND, row, on=on, actor=actor, particulars=particulars) as dispatch:
+    with issuance.issue(row.PAPER_KIND, row, on=on, actor=actor, particulars=particulars) as dispatch:
         dispatch.options = {"records_telling": records_telling, "persons": persons, **departure}
         if publishes:  # its sending then records the day of publication too
             dispatch.options["publishes"] = True
@@ -308,12 +308,12 @@ def issue_statement(
         for section in (part for part in row.sections.all() if part.is_left_out and not part.is_removed):
             section.store_as(actor, action="issue_statement", is_removed=True)
         row.status, row.issued_on = PaperStatus.ISSUED, issued_on
-        with imprint.using(author=organ_name(form_items.sender(row))):
+        with document_info.using(author=organ_name(form_items.sender(row))):
             pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)
         if row.key is None:
             row.file = files.store(f"{row.outside_name}.pdf", pdf, actor=actor, purpose=STATEMENT)
         else:
-            row.file = issued.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
+            row.file = issued_pdfs.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
         row.store_as(actor, action="issue_statement")
         record_paper(row, actor=actor)
     if dispatch.replaces:
@@ -362,7 +362,7 @@ def _require_fit(row: Statement, on: date, *, names_checked: bool, is_new: bool)
 def drop_statement(statement: Statement, *, reason: str, actor: Actor) -> Statement:
     """書類の取りやめ: it stays with its reason. Raises NoLongerDraft, ReasonRequired."""
     row = locked_draft(statement, actor, "drop_statement")
-    return issues.drop(row, actor=actor, action="drop_statement", reason=reason)
+    return issuance.drop(row, actor=actor, action="drop_statement", reason=reason)
 
 
 def begin_correction(old: Statement, on: date, actor: Actor) -> Statement:
@@ -392,7 +392,7 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
     """For `correct_dispatch`: a report with the words of `old`."""
     row = begin_correction(old, on, actor)
     opening = [StatementSection(key=drafts.REPLACES, text=sentence)]
-    opening += [section_of(row, section) for section in later_sections(sequels.sequel_text(row, old.incident))]
+    opening += [section_of(row, section) for section in later_sections(follow_up_texts.sequel_text(row, old.incident))]
     copied = old.sections.filter(is_removed=False).exclude(key__in=[section.key for section in opening])
     for place, section in enumerate([*opening, *copied]):
         words = {name: getattr(section, name) for name in _COPIED}
@@ -406,7 +406,7 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
 def inherit_facts(kind: str, old: Model, new: Model, actor: Actor) -> None:
     """A correction has the words of `old`, so it is made from what that was made from."""
     approvals.note_facts(kind, new, actor=actor, action="correct_dispatch")
-    dispatch, before = of_draft(kinds.get(kind), new), Dispatch.objects.of(kind, old.pk).first()
+    dispatch, before = dispatch_for_draft(kinds.get(kind), new), Dispatch.objects.of(kind, old.pk).first()
     if before and before.made_from and before.key_id == dispatch.key_id:
         dispatch.made_from = before.made_from
         dispatch.save_as(actor, action="correct_dispatch")
@@ -425,6 +425,6 @@ def locked_draft(statement: Statement, actor: Actor, action: str) -> Statement:
     """The draft, held until the end of the transaction, with its case."""
     row = Statement.objects.select_for_update(of=("self",)).select_related("incident").get(pk=statement.pk)
     rules.require(actor, action, row.incident)
-    issues.require_draft(row)
+    issuance.require_draft(row)
     give_key(row)  # a draft of an earlier release is encrypted from now on
     return row

@@ -19,10 +19,10 @@ from incidents.statements.measure_notes import NOTE
 from incidents.timeline import printed_rows
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.printing.letterhead import NO_SEAL, Letterhead
-from nerima_core.printing.prose.cleaning import clean
-from nerima_core.printing.prose.setting import Piece, pieces
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.typesetting import TypesetBlock, pieces
 from nerima_core.printing.sheets import Sheet, register
 
 TEMPLATE = "incidents/_sheet_statement.html"
@@ -107,7 +107,7 @@ def _as_letter(plain: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str,
     return {"head": head, "leads": [one for one in leads if one["pieces"]], "sections": items}
 
 
-def _flush(piece: Piece) -> Piece:
+def _flush(piece: TypesetBlock) -> TypesetBlock:
     """Below 記 sentences and bare words alternate, and all begin at one edge."""
     return replace(piece, kind="line") if piece.kind == "prose" else piece
 
@@ -135,7 +135,7 @@ def _sections(given: Iterable[Mapping[str, str]], wording: Mapping[str, Any]) ->
     return found
 
 
-def _as_sentence(piece: Piece) -> Piece:
+def _as_sentence(piece: TypesetBlock) -> TypesetBlock:
     """A short sentence of a sheet is indented as a long one is."""
     text = NOTE.sub("", "".join(run.text for run in piece.runs))
     is_sentence = piece.kind == "line" and text.endswith("。")
@@ -155,7 +155,7 @@ def register_statements() -> None:
     leak = _sheet(LEAK_REPORT, "漏えい等報告", *LEAK_REPORTS)
     register(replace(leak, family=LEAK_FAMILY, layout_code=lambda statement: statement.kind))
     for code in {code_of(Statement(kind=kind)) for kind in StatementKind.values}:
-        issued.register_stored(code, file=lambda statement: statement.file)
+        issued_pdfs.register_stored(code, file=lambda statement: statement.file)
 
 
 def _sheet(code: str, title: str, *kinds: StatementKind) -> Sheet:

@@ -9,7 +9,7 @@ import unicodedata
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.text import search_key
 from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Department, Role, User
@@ -103,7 +103,7 @@ def _addressed(family: str) -> re.Pattern[str]:
     return re.compile(f"{before}{re.escape(family)} *({posts})(?!{_NO_POST})")
 
 
-@read_once
+@request_cached
 def persons() -> list[str]:
     """The users' names that are names of persons, not of an office (税務課長, 収納課 担当)."""
     words = [word for row in Department.objects.all() for word in (row.name, row.head_title) if word]

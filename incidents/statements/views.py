@@ -15,20 +15,19 @@ from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
-from incidents.account.standing import AccountNotReady
-from incidents.account.versions import OUTWARD_KINDS
-from incidents.cases.step_parts import paper_url
+from incidents.cases.step_helpers import paper_url
 from incidents.cases.views.answering import IncidentFormView
+from incidents.external_documents import drafts
+from incidents.external_documents.views import WritePaperView
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
-from incidents.outward import drafts
-from incidents.outward.views import WritePaperView
+from incidents.public_explanation.status import AccountNotReady
+from incidents.public_explanation.versions import OUTWARD_KINDS
 from incidents.publication.postings import is_postable, possible_names
 from incidents.publication.services.publishing import published_with
 from incidents.rereading.forms import REREAD, ask_to_reread
 from incidents.rereading.paper_marks import marks_of
 from incidents.rereading.services import OutdatedTexts, reread_statement, ticked_sections
-from incidents.statements import completeness, departures, form_items, services
-from incidents.statements.cautions import cautions_of
+from incidents.statements import backdated_drafts, completeness, form_items, services
 from incidents.statements.changes import changes_of, has_left
 from incidents.statements.checks import (
     NotJoinable,
@@ -37,32 +36,33 @@ from incidents.statements.checks import (
     missing_parts,
     undecided_heads,
 )
-from incidents.statements.completion import complete_statement, unlisted_measures, write_statement
-from incidents.statements.editors import DraftEditor, StatementView, find_statement
+from incidents.statements.draft_warnings import cautions_of
+from incidents.statements.external_report_form import LeftReportForm
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm
 from incidents.statements.issue_form import IssueForm
 from incidents.statements.joint_releases import incidents_of
-from incidents.statements.left_report_form import LeftReportForm
+from incidents.statements.missing_facts import complete_statement, unlisted_measures, write_statement
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
-from incidents.statements.paper_names import LooksLikeName
+from incidents.statements.personal_name_check import LooksLikeName
 from incidents.statements.report_previews import completed
 from incidents.statements.sheets import code_of
+from incidents.statements.view_helpers import DraftEditor, StatementView, find_statement
 from nerima_core.common.explicit_answers import yes_or_no
-from nerima_core.common.repeated_reads import shares_reads
-from nerima_core.common.views import go_to
-from nerima_core.dispatches.desk import CHANGE
+from nerima_core.common.request_cache import with_request_cache
+from nerima_core.common.views import htmx_redirect
+from nerima_core.dispatches.case_page import CHANGE
 from nerima_core.dispatches.forms import ISSUING, LEFT
 from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.dispatches.services.approvals import ApprovalState
 from nerima_core.dispatches.steps import SUBMIT
 from nerima_core.dispatches.views.mixins import IssueMixin, SubmitMixin
 from nerima_core.organization import rules
 from nerima_core.organization.municipality import organ_name
-from nerima_core.web.editing import ActionView, ServiceFormView
+from nerima_core.web.blockers import Blocker
+from nerima_core.web.error_handling import refuse_output
 from nerima_core.web.forms import ReasonForm
-from nerima_core.web.obstacles import Obstacle
-from nerima_core.web.refusals import refuse_output
+from nerima_core.web.service_views import ActionView, ServiceFormView
 from nerima_core.web.sheets import sheet_html, sheet_pdf
 from nerima_core.web.word import sheet_word
 
@@ -86,7 +86,7 @@ def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any
     }
 
 
-def _lacking(draft: Statement) -> list[Obstacle]:
+def _lacking(draft: Statement) -> list[Blocker]:
     """Without a query for its layout: a draft with a letterhead has a seal."""
     return completeness.missing_parts(draft, list(draft.sections.all()), has_letterhead=bool(draft.seal))
 
@@ -100,7 +100,7 @@ def _to_the_account(request: HttpRequest, incidents: list[Incident], kind: str) 
             drafts.version_for(incident, kind)
     except AccountNotReady as refusal:
         messages.warning(request, f"{refusal}書類は、その後に作成します。")
-        return go_to(request, refusal.url)
+        return htmx_redirect(request, refusal.url)
     return None
 
 
@@ -140,7 +140,7 @@ class DraftStatementView(IncidentFormView):
     def perform(self, form: Any) -> Any:
         if not self.is_left:
             return super().perform(form)
-        return departures.begin_left_report(self.object, on=self.today, actor=self.user, **form.arguments())
+        return backdated_drafts.begin_left_report(self.object, on=self.today, actor=self.user, **form.arguments())
 
     def form_valid(self, form: Any) -> HttpResponse:
         kind = form.cleaned_data.get("kind", "")
@@ -153,7 +153,7 @@ class DraftStatementView(IncidentFormView):
 
 @require_GET
 @_unkept
-@shares_reads
+@with_request_cache
 def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """書類: the sheet as it prints, what it lacks, and which sections no longer agree with the facts."""
     try:
@@ -192,7 +192,7 @@ def print_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """書類の印刷: of an issued one the PDF that went out."""
     statement = find_statement(request, "print_statement", pk, number)
     if statement.file_id:
-        return go_to(request, "download_file", pk=statement.file_id)
+        return htmx_redirect(request, "download_file", pk=statement.file_id)
     return _refusal(request, statement) or sheet_pdf(request, code_of(statement), statement, f"statement-{number}")
 
 
@@ -207,18 +207,18 @@ def export_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse
 
 
 def _refusal(request: HttpRequest, statement: Statement) -> HttpResponse | None:
-    return refuse_output(request, Standing.of(STATEMENTS, statement).changes, statement.get_absolute_url())
+    return refuse_output(request, ApprovalState.of(STATEMENTS, statement).changes, statement.get_absolute_url())
 
 
 @require_GET
-@shares_reads
+@with_request_cache
 def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """Each item of a 速報 or 確報 as plain text, to be copied into the Commission's web form."""
     statement = find_statement(request, "copy_statement", pk, number)
     if statement.kind not in LEAK_REPORTS:
         raise Http404
     is_draft = statement.status == PaperStatus.DRAFT
-    standing = Standing.of(STATEMENTS, statement)
+    standing = ApprovalState.of(STATEMENTS, statement)
     changes = standing.changes if is_draft else STATEMENTS.changes_since_issue(statement)
     items = [row for row in statement.sections.all() if row.heading and not (row.is_removed or row.is_left_out)]
     must_reread = is_draft and not (changes or has_left(statement, standing.dispatch)) and marks_of(statement)
@@ -236,7 +236,7 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     return render(request, "incidents/copy_statement.html", context)
 
 
-@method_decorator(shares_reads, name="get")
+@method_decorator(with_request_cache, name="get")
 class CompleteStatementView(SubmitMixin, DraftEditor):
     """Edits the draft of a report, or at the desk one that is not saved yet."""
 
@@ -306,7 +306,7 @@ class RedraftSectionView(StatementView, ActionView):
         return paper_url(result.incident, result) + (f"&{CHANGE}=1" if drafts.former_words(result) else "")
 
 
-@method_decorator(shares_reads, name="get")
+@method_decorator(with_request_cache, name="get")
 class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
     paper_kind = Statement.PAPER_KIND
     form_class = IssueForm
@@ -373,7 +373,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
         self.is_recomposed = bool(self.object.law)
         way = self.particulars.way
         with transaction.atomic():
-            draft = departures.note_departure(self.object, sent_on=day, means=way, on=self.today, actor=self.user)
+            draft = backdated_drafts.note_departure(self.object, sent_on=day, means=way, on=self.today, actor=self.user)
             return draft if self.is_recomposed else super().perform(form)
 
     def _needs_facts_of(self, day: date) -> bool:

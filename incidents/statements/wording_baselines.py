@@ -4,20 +4,20 @@ from datetime import datetime
 
 from django.db import transaction
 
-from incidents.audiences.conversion import REASON, facts_at
+from incidents.follow_up_notices.upgrading import REASON, facts_at
 from incidents.models import Measure, Statement, StatementKind, StatementSection, Telling, TimelineEvent
 from incidents.models.statements import WORDING_EDITION
 from incidents.statements.changes import has_left, is_fixed
 from incidents.statements.checks import behind_the_facts
 from incidents.statements.joint_releases import incidents_of
-from incidents.statements.merging import CONFLICT, merged
+from incidents.statements.text_merge import CONFLICT, merged
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import SUBMITTED, Dispatch
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import note_facts
-from nerima_core.dispatches.services.rows import of_draft
+from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 
 
 @transaction.atomic
@@ -29,7 +29,7 @@ def adopt_wording() -> None:
     """
     drafts = Statement.objects.filter(status=PaperStatus.DRAFT, wording_edition__lt=WORDING_EDITION)
     for draft in drafts.filter(key__erased_at=None):
-        dispatch = of_draft(kinds.get(Statement.PAPER_KIND), draft)
+        dispatch = dispatch_for_draft(kinds.get(Statement.PAPER_KIND), draft)
         keeps_text = is_fixed(dispatch) or has_left(draft, dispatch)
         try:
             sections = behind_the_facts(draft) if draft.law and _has_same_facts(draft) else []

@@ -10,13 +10,13 @@ from incidents.timeline.chronicle import last_day
 from incidents.timeline.chronicle_reading import LONGEST_TIME, Line, Told, is_time, read
 from incidents.timeline.services import EVENT_FIELDS
 from nerima_core.common.validators import long_text
-from nerima_core.web.forms import CaseForm, text_box
+from nerima_core.web.forms import TwoColumnForm, textarea_field
 
 
-class EnterLinesForm(CaseForm):
+class EnterLinesForm(TwoColumnForm):
     """経緯を追加: 「日付 時刻 内容」, a line each."""
 
-    lines = text_box(
+    lines = textarea_field(
         "経緯",
         5,
         validators=[long_text],
@@ -39,7 +39,7 @@ class EnterLinesForm(CaseForm):
         return list(self.told.lines)
 
 
-class EditEventForm(CaseForm):
+class EditEventForm(TwoColumnForm):
     """経緯の編集."""
 
     VALUES = EVENT_FIELDS
@@ -51,7 +51,7 @@ class EditEventForm(CaseForm):
         max_length=LONGEST_TIME,
         help_text="例：午後4時40分～午後6時、午後7時30分頃から翌日",
     )
-    text = text_box("内容", 4, help_text=f"{IS_REPORTED}職員は「保育士Ａ」のように入力します。")
+    text = textarea_field("内容", 4, help_text=f"{IS_REPORTED}職員は「保育士Ａ」のように入力します。")
     is_key = forms.BooleanField(label="重要", required=False)
 
     def clean_time(self) -> str:

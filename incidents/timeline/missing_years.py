@@ -5,7 +5,7 @@ from contextlib import suppress
 from datetime import date, timedelta
 
 from nerima_core.common.wareki import DateTextError, PartialDate, parse
-from nerima_core.common.wareki.reading import squeeze
+from nerima_core.common.wareki.parser import squeeze
 
 _MONTH_FIRST = re.compile(r"\d{1,2}月")
 _WEEKDAY = re.compile(r"\(.+\)")

@@ -6,18 +6,18 @@ from typing import Any
 from django import forms
 
 from incidents.cases.forms.facts import STATE, IncidentForm
-from incidents.cases.services.findings import adopt_new_facts
+from incidents.cases.services.new_facts import adopt_new_facts
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.duties.steps import wait_for_facts
 from incidents.models import Incident, IncidentStatus, SecondaryDamage
 from incidents.timeline import services
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field
 
 
-class NewFactsForm(CaseForm):
-    found_on = day_box("判明した日")
-    text = text_box(
+class NewFactsForm(TwoColumnForm):
+    found_on = date_field("判明した日")
+    text = textarea_field(
         "新たに判明した事実",
         5,
         help_text="人数や原因が変わった、見つかった、漏えいはなかったなど、報告の後に分かったことを入力します。"
@@ -37,7 +37,7 @@ class SendNewFactsView(IncidentFormView):
         return "".join(f"{label}：{words}。" for label, words in wait.facts) if wait else ""
 
 
-class ReviewForm(LockedForm):
+class ReviewForm(TwoColumnLockForm):
     """What became of the data is entered here, beside the news. A closed incident takes no edit."""
 
     SECTIONS = (("二次被害", ("secondary_damage", "secondary_damage_note")),)

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from incidents import occurrence
 from nerima_core.common.wareki import BLANK, PartialDate, Precision, format_date
-from nerima_core.printing.prose.cleaning import BAR
+from nerima_core.printing.prose.paste_cleanup import BAR
 
 _WEEKDAY = re.compile(r"（[月火水木金土日]）")
 _YEAR = re.compile(r"[^年]+年(?=\d)")

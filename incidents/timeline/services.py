@@ -22,12 +22,12 @@ from incidents.timeline.chronicle import days_of, in_order, is_same_day, place_o
 from incidents.timeline.chronicle_reading import Line
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import StalePage
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Role
 
 EVENT_FIELDS = ("day", "time", "text", "is_key")
@@ -39,14 +39,14 @@ def edit_timeline(incident: Incident, *, lines: Sequence[Line], actor: Actor) ->
 
     Answers the new rows. Raises NotPermitted, ValidationError.
     """
-    incident = locked(incident, actor, "edit_timeline")
+    incident = lock_and_authorize(incident, actor, "edit_timeline")
     return _add_lines(incident, lines, actor, "edit_timeline")
 
 
 @transaction.atomic
 def send_new_facts(incident: Incident, *, found_on: date, text: str, on: date, actor: Actor) -> Incident:
     """Add a department's new finding to the timeline, also after the closing. Raises ValidationError."""
-    incident = locked(incident, actor, "send_new_facts")
+    incident = lock_and_authorize(incident, actor, "send_new_facts")
     if not (incident.occurred_on.start or found_on) <= found_on <= on:
         raise ValidationError({"found_on": "事故の発生日から本日までの日を入力してください。"})
     _add_lines(incident, [Line(PartialDate.of(found_on), "", text)], actor, "send_new_facts")
@@ -56,7 +56,7 @@ def send_new_facts(incident: Incident, *, found_on: date, text: str, on: date, a
 @transaction.atomic
 def review_new_facts(incident: Incident, *, seen: int, actor: Actor) -> Incident:
     """Mark the departments' lines as read. Raises StalePage where `seen` is no longer the `last_report_key`."""
-    incident = locked(incident, actor, "review_new_facts")
+    incident = lock_and_authorize(incident, actor, "review_new_facts")
     if seen != last_report_key(incident):
         raise StalePage
     for event in incident.events.in_use().filter(is_unread=True):

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from incidents.models import Incident, IncidentStatus
 from nerima_core.common.municipality import localize
-from nerima_core.web.steps import Button, Step, Wait
+from nerima_core.web.steps import Button, PendingEvent, Step
 
 
 def new_fact_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
@@ -20,7 +20,11 @@ def new_fact_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
         note = "新たに判明したことは、「新しい事実を報告」で伝えてください。"
         if has_new_facts:
             yield Step(
-                title, note=f"追加の報告を送りました。{note}", wait=Wait(localize("情報公開課の確認を待っています"))
+                title,
+                note=f"追加の報告を送りました。{note}",
+                wait=PendingEvent(localize("情報公開課の確認を待っています")),
             )
         elif incident.status == IncidentStatus.OPEN:
-            yield Step(localize("情報公開課の対応"), note=note, wait=Wait(localize("情報公開課の対応を待っています")))
+            yield Step(
+                localize("情報公開課の対応"), note=note, wait=PendingEvent(localize("情報公開課の対応を待っています"))
+            )

@@ -5,20 +5,20 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.cases.views.answering import PartActionView, PartFormView, find_incident
 from incidents.models import Incident
 from incidents.timeline import services
 from incidents.timeline.chronicle import first_day, shown
 from incidents.timeline.forms import EditEventForm, EnterLinesForm
-from nerima_core.common.views import answer_form, as_of, go_to
+from nerima_core.common.views import htmx_redirect, render_form, requested_date
 
 
 def timeline_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     """経緯 as of the day asked, and the box for more."""
     events = list(incident.events.in_use())
     return {
-        "timeline": shown(events, on=as_of(request).day, known_on=first_day(incident)),
+        "timeline": shown(events, on=requested_date(request).day, known_on=first_day(incident)),
         "quick": EnterLinesForm(incident=incident, auto_id="id_quick_%s"),
     }
 
@@ -31,14 +31,14 @@ def edit_timeline(request: HttpRequest, pk: int) -> HttpResponse:
     if is_right and (do == "save" or (do == "enter" and not form.told.doubts)):
         new = services.edit_timeline(incident, actor=request.user, **form.arguments())
         messages.success(request, f"経緯に{len(new)}行を追加しました。")
-        return go_to(request, tab_url(incident, "timeline") if do == "enter" else request.path)
+        return htmx_redirect(request, tab_url(incident, "timeline") if do == "enter" else request.path)
     context = {
         **timeline_panel(request, incident),
         "incident": incident,
         "form": form,
         "told": form.told if is_right else None,
     }
-    return answer_form(request, "incidents/edit_timeline.html", context, invalid=form.is_bound and not is_right)
+    return render_form(request, "incidents/edit_timeline.html", context, invalid=form.is_bound and not is_right)
 
 
 class EditEventView(PartFormView):

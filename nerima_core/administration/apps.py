@@ -8,6 +8,6 @@ class AdministrationConfig(AppConfig):
 
     def ready(self) -> None:
         """Register the job that issues first passwords."""
-        from nerima_core.administration.first_passwords import register_job
+        from nerima_core.administration.initial_passwords import register_job
 
         register_job()

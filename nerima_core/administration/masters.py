@@ -13,13 +13,13 @@ from nerima_core.organization import accounts, services
 from nerima_core.organization.admin import AssignmentForm, UserForm, WardForm
 from nerima_core.organization.department_edits import department_effects, succession_effects
 from nerima_core.organization.edit_effects import on_nothing
+from nerima_core.organization.features import codes_off
 from nerima_core.organization.models import Assignment, Department, OrganHead, Succession, User, Ward
-from nerima_core.organization.modules import codes_off
 from nerima_core.printing.models import SheetLayout
 from nerima_core.signin.ldap import comparison
 from nerima_core.signin.models import SecondFactorRule
 from nerima_core.signin.presenting import directory_note
-from nerima_core.web.columns import Column, Kind
+from nerima_core.web.columns import Column, ColumnKind
 
 _ADMINISTRATOR = "edit_organization"
 
@@ -86,7 +86,7 @@ register(
         User,
         Group.ORGANIZATION,
         "ログインする職員です。操作できる範囲は「担当」で決まります。",
-        ["name", "username", "email", "is_active", Column("ログインの方法", _sign_in_method, kind=Kind.CHOICE)],
+        ["name", "username", "email", "is_active", Column("ログインの方法", _sign_in_method, kind=ColumnKind.CHOICE)],
         form=UserForm,
         action=_ADMINISTRATOR,
         search=("username", "name"),

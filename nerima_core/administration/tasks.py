@@ -12,7 +12,7 @@ from nerima_core.files.models import ExposureReview
 from nerima_core.organization.models import AccessChange, Role
 from nerima_core.printing.models import SheetLayout
 from nerima_core.web.tasks import Priority, Task, TaskSource, register
-from nerima_core.web.tasks.arrivals import first_written, last_written, local_day
+from nerima_core.web.tasks.start_dates import first_written, last_written, local_day
 
 
 @register

@@ -5,31 +5,31 @@ from django.urls import path
 from nerima_core.administration.views import (
     access_changes,
     closed_days,
-    first_passwords,
+    features,
     import_review,
     imports,
+    initial_passwords,
     layouts,
     master_changes,
     masters,
-    modules,
-    moves,
     notices,
     organization,
     outgoing_files,
     saved_lists,
+    staff_moves,
 )
 from nerima_core.organization.models import ChangeKind
 from nerima_core.web.menu import in_menu
 
 urlpatterns = [
-    path("modules/", modules.ChooseModulesView.as_view(), name="choose_modules"),
+    path("modules/", features.ChooseModulesView.as_view(), name="choose_modules"),
     *in_menu(
         "department_list",
         path("departments/", organization.DepartmentListView.as_view(), name="department_list"),
         path("departments/reorganize/", organization.reorganize, name="reorganize"),
         path(
             "departments/changes/<int:pk>/cancel/",
-            moves.CancelChangeView.as_view(kind=ChangeKind.REORGANIZATION),
+            staff_moves.CancelChangeView.as_view(kind=ChangeKind.REORGANIZATION),
             name="cancel_reorganization",
         ),
         path("departments/<int:pk>/", organization.view_department, name="view_department"),
@@ -58,11 +58,11 @@ urlpatterns = [
         "people_list",
         path("people/", organization.PeopleListView.as_view(), name="people_list"),
         path("people/hand-over/", organization.hand_over, name="hand_over"),
-        path("people/moves/", moves.move_staff, name="move_staff"),
-        path("people/moves/<int:pk>/cancel/", moves.CancelChangeView.as_view(), name="cancel_moves"),
+        path("people/moves/", staff_moves.move_staff, name="move_staff"),
+        path("people/moves/<int:pk>/cancel/", staff_moves.CancelChangeView.as_view(), name="cancel_moves"),
         path("people/stand-in/", organization.StandInView.as_view(), name="stand_in"),
         path(
-            "people/first-passwords/", first_passwords.IssueFirstPasswordsView.as_view(), name="issue_first_passwords"
+            "people/first-passwords/", initial_passwords.IssueFirstPasswordsView.as_view(), name="issue_first_passwords"
         ),
         path("access-changes/", access_changes.AccessChangeListView.as_view(), name="access_change_list"),
         path(

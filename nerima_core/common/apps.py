@@ -10,8 +10,8 @@ class CommonConfig(AppConfig):
     verbose_name = "共通"
 
     def ready(self) -> None:
-        from nerima_core.common import database_encoding, newer
+        from nerima_core.common import database_encoding, schema_version
 
         fields.BLANK_CHOICE_LABEL = "---------"  # Django's 「オプションを選択」 reads as if an extra were offered
         checks.register(database_encoding.check, checks.Tags.database)
-        checks.register(newer.check, checks.Tags.database)
+        checks.register(schema_version.check, checks.Tags.database)

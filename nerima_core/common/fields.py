@@ -15,24 +15,26 @@ from django.utils import timezone
 
 from nerima_core.common import wareki
 from nerima_core.common.values import Read, dates
-from nerima_core.common.values.dates import Around, Side
+from nerima_core.common.values.dates import Around, DateDirection
 from nerima_core.common.wareki import BLANK, PartialDate
 
 MAX_TYPED = 100  # longer than any date; a whole sentence pasted by mistake is answered, not stored
 # A label says in its tense whether the day has come. The first that fits holds.
 _SIDES = {
-    Side.PAST: re.compile(
+    DateDirection.PAST: re.compile(
         r"[ただ](?:年月)?日|した審議会|前回の|証明書の日付|\A(?:登録)?年月日"
         r"|(?:発生|発覚|受付|受領|届出|完了|調査|回答|通知|督促|照会|判定|判断の|締結)日"
     ),
-    Side.FUTURE: re.compile(r"\A(?!通知した).*回答期限|新しい期限|\A(?:資料の)?提出期限|締切日|予定日|希望する日"),
-    Side.DUE: re.compile("期限"),
+    DateDirection.FUTURE: re.compile(
+        r"\A(?!通知した).*回答期限|新しい期限|\A(?:資料の)?提出期限|締切日|予定日|希望する日"
+    ),
+    DateDirection.DUE: re.compile("期限"),
 }
 # What `AfterStepMiddleware` says after a form was saved.
 completed_dates: ContextVar[list[str]] = ContextVar("completed_dates")
 
 
-def typed_date(text: str) -> PartialDate:
+def parse_date_input(text: str) -> PartialDate:
     """The date meant by a text that somebody typed.
 
     ValidationError with the Japanese message of `common.wareki`; its code is `partial_date`.
@@ -44,14 +46,14 @@ def typed_date(text: str) -> PartialDate:
 
 
 def refusal_of(error: ValueError) -> ValidationError:
-    """As `typed_date` raises it."""
+    """As `parse_date_input` raises it."""
     return ValidationError("%(fault)s", "partial_date", {"fault": str(error)})
 
 
 def to_partial_date(value: Any) -> PartialDate:
     """Whatever a program has for a date: a PartialDate, a date, column text, typed text, or None (blank).
 
-    ValidationError as `typed_date`.
+    ValidationError as `parse_date_input`.
     """
     if isinstance(value, PartialDate):
         return value
@@ -62,7 +64,7 @@ def to_partial_date(value: Any) -> PartialDate:
     try:
         return PartialDate.deserialise(value)
     except ValueError:
-        return typed_date(value)  # no column text, so somebody typed it
+        return parse_date_input(value)  # no column text, so somebody typed it
 
 
 class PartialDateFormField(forms.Field):
@@ -73,15 +75,15 @@ class PartialDateFormField(forms.Field):
 
     default_error_messages = {"too_long": f"日付は{MAX_TYPED}文字までで入力してください。"}
 
-    def __init__(self, *, side: Side | None = None, **kwargs: Any) -> None:
+    def __init__(self, *, side: DateDirection | None = None, **kwargs: Any) -> None:
         self._side = side
         super().__init__(**kwargs)
 
     @property
-    def side(self) -> Side:
+    def side(self) -> DateDirection:
         """Where its day lies, seen from today."""
         said = (side for side, words in _SIDES.items() if words.search(str(self.label or "")))
-        return self._side or next(said, Side.EITHER)
+        return self._side or next(said, DateDirection.EITHER)
 
     def to_python(self, value: Any) -> PartialDate:
         """The date meant by the text typed. Column text is none: days that contradict the spelling cannot be sent."""

@@ -9,7 +9,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from nerima_core.common.fields import PartialDateFormField
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.common.wareki import Precision, format_date
 
 
@@ -19,7 +19,7 @@ class RowsChosenField(forms.ModelMultipleChoiceField):
     def clean(self, value: Any) -> Any:
         """ValidationError (invalid_pk_value) for what is no key."""
         for one in value if isinstance(value, list | tuple) else ():
-            if isinstance(one, str) and row_number(one) is None:
+            if isinstance(one, str) and parse_pk(one) is None:
                 raise ValidationError(self.error_messages["invalid_pk_value"], "invalid_pk_value", {"pk": one[:20]})
         return super().clean(value)
 

@@ -1,7 +1,7 @@
 """画面の入力らん: how every form of the staff pages is drawn and what its messages say.
 
 Django finds `JapaneseRenderer` by the setting FORM_RENDERER, so that Django's own forms (sign-in, change of password)
-get the same look; the messages with the field's own name need `WardForm` or `WardModelForm`.
+get the same look; the messages with the field's own name need `ProjectForm` or `ProjectModelForm`.
 """
 
 import re
@@ -26,8 +26,8 @@ from nerima_core.common import explicit_answers
 from nerima_core.common.fields import PartialDateFormField
 from nerima_core.common.limits import limit_texts
 from nerima_core.common.markup import first_tag
-from nerima_core.common.text import as_seen, control_fault
-from nerima_core.common.values.dates import Side
+from nerima_core.common.text import control_fault, strip_invisible
+from nerima_core.common.values.dates import DateDirection
 
 # Inputs that the browser draws itself; all others get the frame of the class "in".
 _UNFRAMED = (
@@ -101,7 +101,7 @@ class WardBoundField(BoundField):
             attrs["class"] = f"in {widget.attrs.get('class', '')}".strip()
         if isinstance(self.form, WardFormMixin) and _is_plain_text(widget):
             attrs.setdefault("autocomplete", widget.attrs.get("autocomplete", "off"))
-        if self.echo_id and isinstance(self.field, PartialDateFormField) and self.field.side != Side.EITHER:
+        if self.echo_id and isinstance(self.field, PartialDateFormField) and self.field.side != DateDirection.EITHER:
             attrs["data-date-echo"] = f"{widget.attrs['data-date-echo']}?side={self.field.side}"
         if self.echo_id and "aria-describedby" not in widget.attrs:
             attrs["aria-describedby"] = f"{attrs.get('aria-describedby', '')} {self.echo_id}".strip()
@@ -180,11 +180,11 @@ class WardFormMixin:
                 self.add_error(name, _MARKUP.format(label=field.label or name, tag=tag))  # type: ignore[attr-defined]
 
 
-class WardForm(WardFormMixin, forms.Form):
+class ProjectForm(WardFormMixin, forms.Form):
     """A form that is not drawn from a model."""
 
 
-class WardModelForm(WardFormMixin, forms.ModelForm):
+class ProjectModelForm(WardFormMixin, forms.ModelForm):
     """A form drawn from a model."""
 
 
@@ -198,10 +198,10 @@ def take_texts_as_seen(form: forms.BaseForm) -> None:
         sent = form.data.get(key := form.add_prefix(name))
         if not isinstance(sent, str) or not isinstance(field.widget, forms.TextInput | forms.Textarea):
             continue
-        text, stored = as_seen(sent), form.get_initial_for_field(field, name)
+        text, stored = strip_invisible(sent), form.get_initial_for_field(field, name)
         if isinstance(field.widget, forms.TextInput):
             text = text.replace("\n", " ")
-        if text.strip() and isinstance(stored, str) and text == as_seen(stored) and not control_fault(stored):
+        if text.strip() and isinstance(stored, str) and text == strip_invisible(stored) and not control_fault(stored):
             text = stored
         if text != sent:
             texts[key] = text

@@ -13,7 +13,7 @@ from django.db.migrations.operations.fields import FieldOperation
 from django.db.migrations.operations.models import IndexOperation, ModelOperation
 
 from nerima_core.common.migrating import CreateModels, Relabel
-from nerima_core.common.newer import project_labels
+from nerima_core.common.schema_version import project_labels
 
 _SCHEMA_OPERATIONS = (CreateModels, Relabel, ModelOperation, FieldOperation, IndexOperation)
 

@@ -6,7 +6,7 @@ from django import forms
 from django.core.validators import MaxLengthValidator
 from django.db import models
 
-from nerima_core.common.text import as_seen
+from nerima_core.common.text import strip_invisible
 
 MAX_TEXT = 10_000  # characters; the time of a print grows faster than its text
 
@@ -43,4 +43,4 @@ def holds_overlong_text(row: models.Model) -> bool:
 
 
 def _normalized(text: str) -> str:
-    return as_seen(text).strip()
+    return strip_invisible(text).strip()

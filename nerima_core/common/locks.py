@@ -9,7 +9,7 @@ from pathlib import Path
 from django.db import Error
 from django.db.backends.base.base import BaseDatabaseWrapper
 
-from nerima_core.common.descriptors import not_inherited
+from nerima_core.common.file_descriptors import not_inherited
 
 
 @contextmanager

@@ -45,7 +45,7 @@ class Municipality:
     it_office: str = IT_OFFICE
     review_board: str = REVIEW_BOARD
     number_format: str = NUMBER_FORMAT
-    modules_off: str = ""  # the codes of `organization.modules`, separated by spaces
+    modules_off: str = ""  # the codes of `organization.features`, separated by spaces
     has_one_officer: bool = False
     started_on: date | None = None  # of the eight questions; None where it was set up without them
     head_approves_filings: bool = False

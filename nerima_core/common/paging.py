@@ -8,7 +8,7 @@ from django.core.paginator import Paginator
 from django.db.models import QuerySet
 from django.http import HttpRequest
 
-from nerima_core.common.views import url_with
+from nerima_core.common.views import query_string_with
 
 PER_PAGE = 50
 
@@ -49,10 +49,10 @@ def page_of(
         rows=_between(rows, shown, page.start_index() - 1, page.end_index(), total),
         total=total,
         words=f"{page.start_index()}〜{page.end_index()}件目（{total}件）",
-        previous=url_with(request.GET, page=page.number - 1) if page.has_previous() else "",
-        next=url_with(request.GET, page=page.number + 1) if page.has_next() else "",
+        previous=query_string_with(request.GET, page=page.number - 1) if page.has_previous() else "",
+        next=query_string_with(request.GET, page=page.number + 1) if page.has_next() else "",
         numbers=[
-            (str(one), url_with(request.GET, page=one) if isinstance(one, int) else "", one == page.number)
+            (str(one), query_string_with(request.GET, page=one) if isinstance(one, int) else "", one == page.number)
             for one in paginator.get_elided_page_range(page.number, on_each_side=2, on_ends=1)
         ],
     )

@@ -71,7 +71,7 @@ _AROUND = 10  # characters shown on either side of one that cannot be seen
 _LARGEST_KEY = 2**63 - 1  # that a column holds
 
 
-def as_seen(text: str) -> str:
+def strip_invisible(text: str) -> str:
     """見たままの文: without invisible characters, and with one kind of line break. For all that is typed or imported.
 
     A variation selector behind a character stays, and so does a joiner that a script or an emoji needs.
@@ -83,7 +83,9 @@ def as_seen(text: str) -> str:
 
 def looks_same(one: object, other: object) -> bool:
     """Whether two values are equal, or are texts that differ in nothing that can be seen."""
-    return one == other or (isinstance(one, str) and isinstance(other, str) and as_seen(one) == as_seen(other))
+    return one == other or (
+        isinstance(one, str) and isinstance(other, str) and strip_invisible(one) == strip_invisible(other)
+    )
 
 
 def without_marks(text: str) -> str:
@@ -109,7 +111,7 @@ def control_fault(text: str) -> str:
     return f"使えない文字（制御文字 {codes}）が含まれています（「{_CONTROL.sub('■', around)}」の■のところ）。"
 
 
-def row_number(text: str) -> int | None:
+def parse_pk(text: str) -> int | None:
     """行の番号: the key of a row as an address or a form names it; None for what no column can hold as one."""
     is_number = text.isascii() and text.isdecimal() and len(text) <= len(str(_LARGEST_KEY))
     return int(text) if is_number and int(text) <= _LARGEST_KEY else None

@@ -28,7 +28,7 @@ class AsOf:
     echo_url: str
 
 
-def as_of(request: HttpRequest) -> AsOf:
+def requested_date(request: HttpRequest) -> AsOf:
     """The day asked for; today when none is, or when what was typed is no day (then with the error)."""
     text = request.GET.get("as_of", "")
     today = timezone.localdate()
@@ -40,12 +40,12 @@ def as_of(request: HttpRequest) -> AsOf:
     return AsOf(day, text or format_date(day, "short"), format_date(day, "weekday"), "", echo_url)
 
 
-def answer_form(request: HttpRequest, template: str, context: dict[str, Any], *, invalid: bool) -> HttpResponse:
+def render_form(request: HttpRequest, template: str, context: dict[str, Any], *, invalid: bool) -> HttpResponse:
     """A page with a form: 200 when it is fresh, 422 when what was typed is refused."""
     return render(request, template, context, status=422 if invalid else 200)
 
 
-def url_with(query: QueryDict, **changed: object) -> str:
+def query_string_with(query: QueryDict, **changed: object) -> str:
     """The query string with some parameters changed, or without them for "". The page is dropped unless it is named."""
     query = query.copy()
     for name, value in ({"page": ""} | changed).items():
@@ -60,7 +60,7 @@ def download(content: bytes, name: str, content_type: str) -> HttpResponse:
     return HttpResponse(content, content_type=content_type, headers=headers)
 
 
-def go_to(request: HttpRequest, to: Any, **kwargs: Any) -> HttpResponse:
+def htmx_redirect(request: HttpRequest, to: Any, **kwargs: Any) -> HttpResponse:
     """After a step: a redirect, told to htmx in its own way (it would paste a followed 302 into the fragment)."""
     url = resolve_url(to, **kwargs)
     if getattr(request, "htmx", False):

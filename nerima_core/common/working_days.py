@@ -29,7 +29,7 @@ def _is_year_end(day: date) -> bool:
     return (day.month, day.day) >= (12, 29) or (day.month, day.day) <= (1, 3)
 
 
-def rolled(day: date) -> date:
+def working_day_on_or_after(day: date) -> date:
     """`day` itself where the offices are open, else the next day on which they are."""
     while is_closed(day):
         day += timedelta(days=1)

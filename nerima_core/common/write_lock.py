@@ -15,7 +15,7 @@ from pathlib import Path
 from django.conf import settings
 from django.db import connection, transaction
 
-from nerima_core.common.descriptors import not_inherited
+from nerima_core.common.file_descriptors import not_inherited
 
 TURN = 0.4  # seconds of work between two pauses
 PAUSE = 0.2  # seconds; a waiting SQLite connection tries again every 0.1, and later on a busy machine

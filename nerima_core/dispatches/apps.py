@@ -12,7 +12,7 @@ class DispatchesConfig(AppConfig):
         from django.db.models.signals import post_migrate
 
         from nerima_core.dispatches.models import Dispatch
-        from nerima_core.dispatches.services import approvals, orphans, upgrade
+        from nerima_core.dispatches.services import approvals, orphaned_drafts, upgrade
         from nerima_core.dispatches.shares import register_shares
         from nerima_core.history import actions
         from nerima_core.history.signals import rows_written
@@ -20,8 +20,8 @@ class DispatchesConfig(AppConfig):
 
         actions.register(upgrade.ACTION, "発出簿への登載")
         actions.register(approvals.LAPSE, "内容の変更による決裁の失効")
-        actions.register(orphans.ACTION, "対象の取消し等による下書きの取りやめ")
-        rows_written.connect(orphans.after_write)
+        actions.register(orphaned_drafts.ACTION, "対象の取消し等による下書きの取りやめ")
+        rows_written.connect(orphaned_drafts.after_write)
         hourly.register(approvals.lapse_changed, "決裁済みの書類の確認")
         auth.ANNOTATIONS["has_submitted_papers"] = Exists(Dispatch.objects.submitted())
         register_shares()

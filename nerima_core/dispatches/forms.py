@@ -7,8 +7,8 @@ from django import forms
 
 from nerima_core.common.validators import reason_text
 from nerima_core.dispatches.models import Dispatch, Way
-from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.web.forms import ReasonForm, StepForm, area, day_box
+from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.web.forms import ReasonForm, StepForm, date_field, textarea_widget
 from nerima_core.web.paper_approvals import confirmation_field
 
 ISSUING = "issuing"  # the field by which a page of issue says what it does
@@ -34,19 +34,19 @@ def _tracking(ways: Sequence[str]) -> dict[str, forms.Field]:
 def approval_fields(*, required: bool, help_text: str = "") -> dict[str, forms.Field]:
     """Of a decision that was made elsewhere."""
     approver = forms.CharField(label="決裁者", max_length=100, required=required, help_text="職名を入力します。")
-    day = day_box("決裁日", required=required, help_text=help_text)
+    day = date_field("決裁日", required=required, help_text=help_text)
     return {"approved_on": day, "is_day_confirmed": confirmation_field(), "approver": approver}
 
 
 def left_fields(ways: Sequence[str]) -> dict[str, forms.Field]:
     """Return the questions about a paper that has already left."""
-    day = day_box("送付した日", help_text="書類の日付も、この日になります。")
+    day = date_field("送付した日", help_text="書類の日付も、この日になります。")
     return {"sent_on": day, "means": _way_cards(ways, "送付の方法"), **_tracking(ways)}
 
 
-def take_particulars(given: dict[str, Any]) -> Particulars:
+def take_particulars(given: dict[str, Any]) -> IssueDetails:
     """Remove those fields from a form's cleaned data."""
-    return Particulars(
+    return IssueDetails(
         sent_on=given.pop("sent_on", None),
         way=given.pop("means", ""),
         tracking_number=given.pop("tracking_number", ""),
@@ -59,7 +59,7 @@ def take_particulars(given: dict[str, Any]) -> Particulars:
 class DecisionForm(StepForm):
     """決裁 and 差戻し share one page."""
 
-    reason = forms.CharField(label="コメント", required=False, widget=area(4), validators=[reason_text])
+    reason = forms.CharField(label="コメント", required=False, widget=textarea_widget(4), validators=[reason_text])
     seen = forms.CharField(widget=forms.HiddenInput)
     optional_notes = {"reason": "差戻しの場合は必須"}
 
@@ -74,13 +74,13 @@ class SendingForm(StepForm):
         is_correction = bool(self.initial.get("way"))
         self.fields["way"] = _way_cards(ways, "送付の方法" if is_correction else "送付しましたか")
         self.fields |= _tracking(ways)
-        self.fields["sent_on"] = day_box("送付した日")
+        self.fields["sent_on"] = date_field("送付した日")
 
 
 class ReturnForm(StepForm):
     """返戻の登録."""
 
-    returned_on = day_box("返戻日")
+    returned_on = date_field("返戻日")
 
 
 class CancelSentForm(ReasonForm):

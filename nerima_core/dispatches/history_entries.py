@@ -13,7 +13,7 @@ from nerima_core.organization.permissions.dispatches import DISPATCHES
 _SHOWN_FIELDS = ("approval", "approved_on", "approved_by", "recorded_approver", "sent_on", "way")
 
 
-def dispatch_entries(kind: str, names: Mapping[int, str], user: User) -> list[changes.Entry]:
+def dispatch_entries(kind: str, names: Mapping[int, str], user: User) -> list[changes.HistoryEntry]:
     """Return those that the user may read, the newest first. `names` has the papers' names by their keys."""
     dispatches = rules.permitted(Dispatch.objects.filter(kind=kind, row__in=list(names)), user, "view_dispatch")
     labels = {str(field.verbose_name) for field in Dispatch._meta.fields if field.name in _SHOWN_FIELDS}

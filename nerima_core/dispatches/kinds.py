@@ -11,8 +11,8 @@ from django.urls import reverse
 
 from nerima_core.dispatches.models import AUDIT, OFFICE, REGISTERED_KINDS, Dispatch
 from nerima_core.history.casekeys import CaseKey
-from nerima_core.history.facts import ChangedFact, Fact, changes
-from nerima_core.history.writing import Actor
+from nerima_core.history.fact_snapshots import ChangedFact, Fact, changes
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import User
 from nerima_core.printing import sheets
 

@@ -9,12 +9,12 @@ from django.db import models
 from django.db.models import Q
 
 from nerima_core.common import municipality
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.validators import reason_text
 from nerima_core.common.wareki import format_date
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
-from nerima_core.history.sealed_rows import SealableCharField, SealableRow, SealableTextField
+from nerima_core.history.optional_encryption import SealableCharField, SealableRow, SealableTextField
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 
@@ -62,7 +62,7 @@ class ApprovalPolicy(TrackedModel):
         return self.get_mode_display() or "未選択"
 
 
-@read_once
+@request_cached
 def approval_mode() -> Mode:
     """None until the municipality has chosen. The only officer has nobody to approve in the application."""
     if municipality.last_read().has_one_officer:

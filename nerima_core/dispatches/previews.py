@@ -7,7 +7,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 
 from nerima_core.common.wareki import format_date
-from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.dispatches.services.approvals import ApprovalState
 from nerima_core.history.errors import DomainError
 
 
@@ -19,7 +19,7 @@ class DatedPreview:
     obstacle: str = ""
 
 
-def dated_preview(standing: Standing, today: date) -> DatedPreview:
+def dated_preview(standing: ApprovalState, today: date) -> DatedPreview:
     kind = standing.kind
     if not kind.is_dated_at_issue or standing.row.paper_day == today:
         return DatedPreview()

@@ -8,8 +8,8 @@ from django.urls import reverse
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import LAPSED, UNDELIVERED, Approval, Mode, Status, approval_mode
 from nerima_core.dispatches.services.approvals import present_stage
-from nerima_core.dispatches.services.rows import of_draft
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.dispatches.services.locks import dispatch_for_draft
+from nerima_core.web.steps import Button, Step, StepLink
 
 UNDER_WAY = (Approval.REQUESTED, Approval.RETURNED, Approval.APPROVED, LAPSED, Status.ISSUED, UNDELIVERED)
 SUBMIT = "submit_for_approval"  # the name of the button 決裁依頼
@@ -18,7 +18,7 @@ AS_OFFERED = "as_offered"  # its value away from the page of issue: the paper as
 
 def awaits_request(kind: str, row: Any) -> bool:
     """Whether a draft's approval is given here and was never asked for. A returned paper is read again first."""
-    return approval_mode() == Mode.IN_APPLICATION and not of_draft(kinds.get(kind), row).approval
+    return approval_mode() == Mode.IN_APPLICATION and not dispatch_for_draft(kinds.get(kind), row).approval
 
 
 def request_step(step: Step, issue_url: str, label: str = "決裁依頼", **fields: object) -> Step:
@@ -26,7 +26,7 @@ def request_step(step: Step, issue_url: str, label: str = "決裁依頼", **fiel
     if step.button is None:
         return step
     button = Button(label, issue_url, post=True, fields={SUBMIT: AS_OFFERED, **fields}, only_asks=True)
-    return replace(step, button=button, links=[Link("決裁依頼の前に内容を確認", issue_url), *step.links])
+    return replace(step, button=button, links=[StepLink("決裁依頼の前に内容を確認", issue_url), *step.links])
 
 
 def paper_step(
@@ -37,7 +37,7 @@ def paper_step(
         button = Button("変更された内容を確認", issue_url) if issue_url else None
         return replace(step, note=f"{step.note}宛先または内容が変わったため、決裁は無効です。", button=button)
     if stage == Approval.REQUESTED:
-        links = [Link(f"{paper}を表示", issue_url)] if issue_url else []
+        links = [StepLink(f"{paper}を表示", issue_url)] if issue_url else []
         return replace(step, note=f"{step.note}決裁待ちです。", links=[*links, *step.links], button=None)
     if stage == Approval.RETURNED:
         note, button = "差し戻されました。", Button("差戻しの内容を確認", url)
@@ -50,5 +50,5 @@ def paper_step(
             "発出済みで、送付が未登録です。",
             Button("送付を登録", reverse("record_sending", args=[dispatch])),
         )
-        step = replace(step, links=[Link(f"{paper}を表示", url), *step.links] if issue_url else step.links)
+        step = replace(step, links=[StepLink(f"{paper}を表示", url), *step.links] if issue_url else step.links)
     return replace(step, note=f"{step.note}{note}", button=button if issue_url else None)

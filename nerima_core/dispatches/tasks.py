@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.bundles import FOLLOWS_LEAD
+from nerima_core.dispatches.approval_bundles import FOLLOWS_LEAD
 from nerima_core.dispatches.models import HAS_LAPSED, IN_FORCE, LAPSED, Approval, ApprovalPolicy, Dispatch, Status
 from nerima_core.dispatches.register import marks_of
 from nerima_core.organization.models import Role

@@ -17,9 +17,9 @@ from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.drafts import Draft, Outcome
 from nerima_core.exchange.errors import ColumnsMissing, NotConfirmed, RegisterChanged
-from nerima_core.exchange.importing import matchings, open_cells, passwords, report
-from nerima_core.exchange.importing.books import Understood
-from nerima_core.exchange.importing.fates import Fates
+from nerima_core.exchange.importing import passwords, report, saved_mappings, unresolved_cells
+from nerima_core.exchange.importing.cell_outcomes import Fates
+from nerima_core.exchange.importing.workbook_reader import ParsedImport
 from nerima_core.exchange.models import ImportReading, ImportRow, ImportRun, ImportSheetPart, RunState
 from nerima_core.exchange.options import Options
 from nerima_core.exchange.password_files import discard_files
@@ -27,7 +27,7 @@ from nerima_core.exchange.resources import Checked, RegisterResource, Step, no_s
 from nerima_core.exchange.versioned import ID
 from nerima_core.files.services import content_of
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.life import signs
 from nerima_core.notices.models import Job
 from nerima_core.notices.progress import Progress
@@ -53,16 +53,16 @@ def check_run(run: ImportRun, *, actor: Actor, today: date, step: Step = no_step
         places = [passwords.place_in_book(register, book) for book in books]
         if any(places):
             return discard_files(run, dict(zip(run.files, places, strict=True)))
-        reading["signature"], options = matchings.recall(register, books, options)
-        reading["offered"] = matchings.last_constants(register.code, reading["signature"])
+        reading["signature"], options = saved_mappings.recall(register, books, options)
+        reading["offered"] = saved_mappings.last_constants(register.code, reading["signature"])
         found = importing.interpret(register, books, options)
-        reading |= report.as_json(found) | {"lasting": matchings.lasting(found)}
+        reading |= report.as_json(found) | {"lasting": saved_mappings.lasting(found)}
         resource, checked = importing.check(register, found, options=options, today=today, step=step)
     except DomainError as refusal:
         missing = refusal.labels if isinstance(refusal, ColumnsMissing) else []
         return _refuse(run, str(refusal), actor, options, reading | {"missing": missing}, found)
     fates = Fates(found, checked.drafts)
-    reading |= open_cells.as_json(found, checked.drafts, fates, options)
+    reading |= unresolved_cells.as_json(found, checked.drafts, fates, options)
     reading["options"] = {column.label: offered for column in resource.columns if (offered := column.widget.options())}
     reading |= {"unknown": list(report.unknown_values(checked.drafts)), "choices": report.choices_of(checked.drafts)}
     reading["doubts_ids"] = any(fault.column == ID for draft in checked.drafts for fault in draft.faults)
@@ -112,14 +112,14 @@ def forget_cells(run: ImportRun) -> None:
 
 def _remember(run: ImportRun, options: Options, reading: dict[str, Any], actor: Actor) -> None:
     key, operations = reading["signature"], reading.get("lasting")
-    matchings.remember(run.register, key, options, actor=actor, reason=run.file_name, operations=operations)
+    saved_mappings.remember(run.register, key, options, actor=actor, reason=run.file_name, operations=operations)
 
 
 def books_of(run: ImportRun) -> list[Book]:
     return importing.read_all([(stored.name, content_of(stored)) for stored in run.files])
 
 
-def _write(run: ImportRun, table: Understood, today: date, actor: Actor, step: Step) -> None:
+def _write(run: ImportRun, table: ParsedImport, today: date, actor: Actor, step: Step) -> None:
     """A row that was looked at again is half done, and done when it is written: the figures never pass the rows."""
     rows = run.rows
     resource, checked = importing.check(
@@ -200,12 +200,12 @@ def _is_taken(error: Exception) -> bool:
 
 
 def _refuse(
-    run: ImportRun, message: str, actor: Actor, options: Options, reading: dict[str, Any], found: Understood | None
+    run: ImportRun, message: str, actor: Actor, options: Options, reading: dict[str, Any], found: ParsedImport | None
 ) -> ImportRun:
     fates = found and Fates(found, ())
     with transaction.atomic():
         run = locked_for_check(run)
-        asked = open_cells.as_json(found, (), fates, options, reading["missing"]) if fates else {}
+        asked = unresolved_cells.as_json(found, (), fates, options, reading["missing"]) if fates else {}
         _keep_reading(run, options, reading | asked, fates, actor)
         run.notes = []
         run.found.all().delete()

@@ -27,9 +27,9 @@ from nerima_core.notices.progress import Progress
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.printing import glyphs, sheets
-from nerima_core.printing.batch import CHUNK, Entry, Volume
+from nerima_core.printing.batch import CHUNK, Volume, VolumeEntry
 from nerima_core.printing.glyphs import Missing
-from nerima_core.printing.press import Press
+from nerima_core.printing.render_pool import Press
 
 logger = logging.getLogger("exchange.batches")
 
@@ -86,7 +86,7 @@ class Prepared:
     """One row on its way to the paper: its entry (None: it cannot be printed, for this reason), what has no shape."""
 
     words: str
-    entry: Entry | None
+    entry: VolumeEntry | None
     missing: Sequence[Missing] = ()
     reason: str = ""
 
@@ -136,7 +136,7 @@ def volume(batch: Batch, count: int, *, today: date) -> Volume:
     return Volume(batch.title, headings=batch.headings, remarks=[f"{count:,}件　{format_date(today)}印刷"])
 
 
-def settled(prepared: Iterable[Prepared], missing: str) -> list[Entry]:
+def settled(prepared: Iterable[Prepared], missing: str) -> list[VolumeEntry]:
     """The entries that are printed: those with characters without a shape with 〓 in their place, or left out."""
     return [
         _with_geta(one.entry) if one.missing else one.entry
@@ -196,7 +196,7 @@ def work(job: Job, progress: Progress, *, code: str, pks: list[int], missing: st
 
 def _entries(
     job: Job, progress: Progress, batch: Batch, pks: Sequence[int], missing: str, day: date, as_of: date
-) -> list[Entry]:
+) -> list[VolumeEntry]:
     """The sheets of some rows; what cannot be printed, or not as it is, is noted."""
     found = {row.pk: row for row in batch.rows(job.owner, pks)}
     prepared = prepare(batch, [found[pk] for pk in pks if pk in found], today=day, as_of=as_of)
@@ -222,12 +222,12 @@ def _prepared(
         # One sheet that cannot be made must not take the others with it; what is wrong with it stands in the log.
         logger.exception("%s %s cannot be printed", batch.sheet, row.pk)
         return Prepared(words, None, reason=UNEXPECTED)
-    entry = Entry(batch.number(row), batch.name(row), batch.place(row), fragment)
+    entry = VolumeEntry(batch.number(row), batch.name(row), batch.place(row), fragment)
     return Prepared(words, entry, glyphs.blocking(glyphs.missing(fragment)))
 
 
-def _with_geta(entry: Entry) -> Entry:
-    return Entry(entry.number, entry.name, entry.place, glyphs.substitute(entry.fragment), GETA_NOTE)
+def _with_geta(entry: VolumeEntry) -> VolumeEntry:
+    return VolumeEntry(entry.number, entry.name, entry.place, glyphs.substitute(entry.fragment), GETA_NOTE)
 
 
 def _is_owner(user: User, stored: StoredFile) -> bool:

@@ -15,9 +15,9 @@ from django.core.exceptions import ValidationError
 from import_export.widgets import Widget
 
 from nerima_core.common.fields import MAX_TYPED, refusal_of
-from nerima_core.common.plausibility.kinds import Kind
-from nerima_core.common.tables.characters import same_text
-from nerima_core.common.text import as_seen, name_key, search_key, without_radicals
+from nerima_core.common.plausibility.kinds import ValueKind
+from nerima_core.common.tables.cp932 import same_text
+from nerima_core.common.text import name_key, search_key, strip_invisible, without_radicals
 from nerima_core.common.values import Read, counts, dates, listed, without_note
 from nerima_core.common.values.choices import listed_choices
 from nerima_core.common.wareki import BLANK, DateTextError, PartialDate, Precision, readings_without_era
@@ -57,7 +57,7 @@ class Text(Widget):
     """文字列. `encoding` is that of the file that is read: what it cannot hold is no change (〓 for 𠮷)."""
 
     encoding = ""
-    kind = Kind.TEXT  # of value, for the check of plausibility
+    kind = ValueKind.TEXT  # of value, for the check of plausibility
     label = ""  # of its column
     today = date.max
     is_dated = False  # it reads 「…（令和5年4月1日現在）」, which a heading may say for all rows
@@ -67,7 +67,7 @@ class Text(Widget):
     pattern: re.Pattern[str] | None = None  # of values that tell their column without a heading
     is_said_once = False  # a table may give it for the first of several entries only
 
-    def of(self, kind: Kind) -> Self:
+    def of(self, kind: ValueKind) -> Self:
         """For a column whose values are of another kind than the widget's usual one."""
         self.kind = kind
         return self
@@ -114,7 +114,7 @@ class Text(Widget):
 class Name(Text):
     """名称: one line; another width, other spaces or line breaks make no other name."""
 
-    kind = Kind.NAME
+    kind = ValueKind.NAME
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
         """Without the line breaks that fit it into a narrow column."""
@@ -127,7 +127,7 @@ class Name(Text):
 
 def spelling_key(name: Any) -> str:
     """A name without regard to width, spaces and line breaks; 髙 and 高 stay apart."""
-    return "".join(unicodedata.normalize("NFKC", without_radicals(as_seen(plain(name)))).split())
+    return "".join(unicodedata.normalize("NFKC", without_radicals(strip_invisible(plain(name)))).split())
 
 
 class Value(Text):
@@ -140,7 +140,7 @@ class Value(Text):
 class Day(Value):
     """年月日: any spelling of a whole day, written as 2022-04-01."""
 
-    kind = Kind.DATE
+    kind = ValueKind.DATE
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> date | None:
         """A day, or None for an empty cell."""
@@ -170,10 +170,10 @@ class Days(Day):
 class PartialDay(Text):
     """部分日付: kept as typed; the cell holds the text. `attribute` is the one of its column."""
 
-    attribute, kind = "", Kind.DATE
+    attribute, kind = "", ValueKind.DATE
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> PartialDate:
-        """What the text means. ValidationError as `common.fields.typed_date`, and for a year without its era.
+        """What the text means. ValidationError as `common.fields.parse_date_input`, and for a year without its era.
 
         What the register says already may stand without one: somebody typed it and was shown what was understood.
         """
@@ -196,7 +196,7 @@ class PartialDay(Text):
 class Answer(Value):
     """二つの答え: true, false or (where it may be) nothing, in the register's own words."""
 
-    kind = Kind.CHOICE
+    kind = ValueKind.CHOICE
     YES = (
         "あり",
         "有",
@@ -267,7 +267,7 @@ class Answer(Value):
 class Choice(Text):
     """選択肢: one of the register's words; `also` are other spellings of a code."""
 
-    kind = Kind.CHOICE
+    kind = ValueKind.CHOICE
 
     def __init__(self, labels: Mapping[Any, str], also: Mapping[str, Any] | None = None) -> None:
         super().__init__()

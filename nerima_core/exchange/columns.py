@@ -8,15 +8,15 @@ from django.core.exceptions import ValidationError
 from import_export.fields import Field
 
 from nerima_core.common.limits import MAX_TEXT
-from nerima_core.common.plausibility.kinds import Kind
-from nerima_core.common.tables.figures import FigureText
+from nerima_core.common.plausibility.kinds import ValueKind
+from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_core.common.text import control_fault
 from nerima_core.exchange.cells import Answer, Choice, Day, PartialDay, Text, UnknownValueError, plain
 from nerima_core.exchange.drafts import Draft, Unknown
 
 # Fields of several registers that are stored as any text.
-_KINDS = dict.fromkeys(("items", "published_items", "provided_items", "received_items", "data_items"), Kind.ITEMS)
-_KINDS |= dict.fromkeys(("persons", "volume"), Kind.COUNT)
+_KINDS = dict.fromkeys(("items", "published_items", "provided_items", "received_items", "data_items"), ValueKind.ITEMS)
+_KINDS |= dict.fromkeys(("persons", "volume"), ValueKind.COUNT)
 
 
 class Column(Field):
@@ -56,7 +56,9 @@ class Column(Field):
         self.required, self.note, self.also, self.exported = required, note, also, exported
         self.counterpart = counterpart
         self.fallbacks = fallbacks
-        self.kind = _KINDS.get(attribute, self.widget.kind) if self.widget.kind is not Kind.COUNT else Kind.COUNT
+        self.kind = (
+            _KINDS.get(attribute, self.widget.kind) if self.widget.kind is not ValueKind.COUNT else ValueKind.COUNT
+        )
 
     def save(self, instance: Draft, row: Mapping[str, Any], is_m2m: bool = False, **kwargs: Any) -> None:
         """Read the cell of `row` into the draft's values. ValueError says what is wrong with it."""
@@ -99,7 +101,7 @@ class Column(Field):
     def export(self, instance: Mapping[str, Any], **kwargs: Any) -> str:
         """The cell of a row's state."""
         text = self.widget.render(instance.get(self.attribute))
-        if self.kind is Kind.COUNT:
+        if self.kind is ValueKind.COUNT:
             return FigureText(text)
         return text
 

@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Sequence
 
 from nerima_core.common.plausibility.codes import KnownCodes, is_converted
-from nerima_core.common.plausibility.kinds import Kind
+from nerima_core.common.plausibility.kinds import ValueKind
 from nerima_core.exchange.columns import Column
-from nerima_core.exchange.doubts import ADVICE, Asked, is_stored
 from nerima_core.exchange.drafts import Draft, Unknown
+from nerima_core.exchange.plausibility_questions import ADVICE, Asked, is_stored
 from nerima_core.exchange.questions import Question
 
 # The attributes that store a code as it is typed. Any other code must name a stored row.
@@ -15,7 +15,7 @@ _CODES = {"username", "number", "contract_number", "consultation_number", "chang
 
 def questions(drafts: Sequence[Draft], column: Column, stored_codes: Iterable[str]) -> Asked:
     """Ask about a new code, and about any text that would be replaced by its converted form."""
-    if column.kind not in (Kind.NAME, Kind.TEXT):
+    if column.kind not in (ValueKind.NAME, ValueKind.TEXT):
         return
     known = KnownCodes(stored_codes)
     for draft in drafts:

@@ -9,15 +9,15 @@ from django.db.models import QuerySet
 from django.utils.functional import cached_property
 from tablib import Dataset
 
-from nerima_core.common.plausibility.kinds import Kind
-from nerima_core.common.tables.characters import same_text
+from nerima_core.common.plausibility.kinds import ValueKind
+from nerima_core.common.tables.cp932 import same_text
 from nerima_core.exchange import department_chart as chart
-from nerima_core.exchange import department_offices as offices
-from nerima_core.exchange import doubts
+from nerima_core.exchange import department_levels as offices
+from nerima_core.exchange import plausibility_questions
 from nerima_core.exchange.cells import Answer, Choice, Day, Name, Text, Value, day_of, plain
 from nerima_core.exchange.columns import Column, model_column
 from nerima_core.exchange.department_paths import path_column, spread_paths
-from nerima_core.exchange.department_places import Places
+from nerima_core.exchange.department_placement import Places
 from nerima_core.exchange.department_tree import ABOVE, Coming, DepartmentTree, Unit
 from nerima_core.exchange.departments import DepartmentBook, key_of
 from nerima_core.exchange.drafts import Draft
@@ -27,7 +27,7 @@ from nerima_core.exchange.resources import OWN_NUMBERS, RegisterResource, Step, 
 from nerima_core.exchange.rows import Record
 from nerima_core.exchange.versioned import ID, id_text, is_number
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.department_edits import BY_REORGANISATION, CORRECTABLE, refusals
 from nerima_core.organization.models import Department, DepartmentKind
 from nerima_core.organization.models.departments import NAMESAKE
@@ -43,7 +43,7 @@ FIELDS = ("kind", "parent", "name", "head_title", "valid_from", "valid_to", "is_
 class ParentName(Value):
     """上位の組織: of the register, or of another row of the file."""
 
-    kind = Kind.NAME
+    kind = ValueKind.NAME
     resource: Any = None
 
     def clean(self, value: Any, row: Any = None, *, draft: Draft | None = None, **kwargs: Any) -> Any:
@@ -68,7 +68,7 @@ class LevelName(Text):
     """A level of a chart; `department_chart` says what an empty cell means."""
 
     reads_blanks = reads_merges = True
-    kind = Kind.NAME
+    kind = ValueKind.NAME
 
 
 def _level(attribute: str, label: str, *also: str) -> Column:
@@ -95,7 +95,7 @@ class DepartmentResource(RegisterResource):
         note="実施機関以外は必須です。同じファイルの組織でも構いません。",
     )
     name = model_column(
-        Department, "name", Name().of(Kind.ORGANISATION), required=True, also=("組織名", "組織の名称", "組織パス")
+        Department, "name", Name().of(ValueKind.ORGANISATION), required=True, also=("組織名", "組織の名称", "組織パス")
     )
     head_title = model_column(Department, "head_title")
     valid_from = model_column(Department, "valid_from", Day())
@@ -244,10 +244,10 @@ class DepartmentResource(RegisterResource):
         other = self.taken.setdefault(key, draft.line)
         return {"": [f"{other}行目と同じ組織です。"]} if other != draft.line else {}
 
-    def twins_asked(self) -> doubts.Asked:
+    def twins_asked(self) -> plausibility_questions.Asked:
         """Among the departments that have not ended."""
         names = [row.name for row in self.book.rows.values() if row.valid_to is None or row.valid_to > self.today]
-        return doubts.of_twins(self.drafts, self.fields["name"], names)
+        return plausibility_questions.of_twins(self.drafts, self.fields["name"], names)
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """The name."""

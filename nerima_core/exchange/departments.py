@@ -11,8 +11,8 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.utils.functional import cached_property
 
-from nerima_core.common.plausibility.kinds import Kind
-from nerima_core.common.tables.characters import same_text
+from nerima_core.common.plausibility.kinds import ValueKind
+from nerima_core.common.tables.cp932 import same_text
 from nerima_core.common.text import name_key
 from nerima_core.common.values.names import without_contact
 from nerima_core.common.wareki import format_date
@@ -189,7 +189,7 @@ class DepartmentName(Value):
     """所管課の名称: the cell of a department; `book` and `today` are set before the rows are read."""
 
     takes_parts = is_said_once = True
-    kind = Kind.ORGANISATION
+    kind = ValueKind.ORGANISATION
 
     @cached_property
     def book(self) -> DepartmentBook:

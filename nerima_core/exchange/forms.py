@@ -6,15 +6,15 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.limits import MAX_BYTES, MAX_FILES, MEGABYTE, check_files
-from nerima_core.common.tables.reading import ACCEPTED
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.reader import ACCEPTED
 from nerima_core.common.text import name_key
 from nerima_core.exchange.cells import Choices, Day
 from nerima_core.exchange.columns import Column
-from nerima_core.exchange.importing.books import BESIDE
-from nerima_core.exchange.importing.headings import GUESSED, VERDICTS, looks_sensitive
+from nerima_core.exchange.importing.column_mapping import GUESSED, VERDICTS, looks_sensitive
+from nerima_core.exchange.importing.workbook_reader import BESIDE
 from nerima_core.exchange.options import TAKEABLE, Options
 from nerima_core.exchange.versioned import ID
 
@@ -39,7 +39,7 @@ class FilesField(forms.FileField):
         return [super(FilesField, self).clean(upload, initial) for upload in data or [None]]
 
 
-class UploadForm(WardForm):
+class UploadForm(ProjectForm):
     """取り込むファイル."""
 
     file = FilesField(
@@ -62,7 +62,7 @@ class UploadForm(WardForm):
         return uploads
 
 
-class ColumnsForm(WardForm):
+class ColumnsForm(ProjectForm):
     """列の対応: a target for each column of the file, values for those that it lacks, and what is read of it."""
 
     ids = forms.ChoiceField(
@@ -209,7 +209,7 @@ class ColumnsForm(WardForm):
         }
 
 
-class ValuesForm(WardForm):
+class ValuesForm(ProjectForm):
     """値の対応: what each unknown value means, once for all its rows. Those matched before can be changed."""
 
     def __init__(

@@ -9,7 +9,7 @@ from django.utils import timezone
 from nerima_core.exchange.applying import ACTION, locked
 from nerima_core.exchange.errors import ImportUnderWay
 from nerima_core.exchange.models import ImportRun, RunState
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices import jobs
 from nerima_core.notices.life import signs
 from nerima_core.notices.models import JobState

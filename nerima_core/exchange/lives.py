@@ -18,7 +18,7 @@ from django.db import transaction
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 ACTION = "import_register"
 COPIED = "移行：変更前の内容が分からないため、変更後の内容を写したもの"

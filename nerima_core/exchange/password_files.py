@@ -7,7 +7,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from nerima_core.common import failures
+from nerima_core.common import error_isolation
 from nerima_core.exchange import registers
 from nerima_core.exchange.errors import HoldsPasswords
 from nerima_core.exchange.importing import passwords
@@ -15,7 +15,7 @@ from nerima_core.exchange.models import ImportReading, ImportRun, RunState
 from nerima_core.files.errors import ContentChanged, Discarded
 from nerima_core.files.models import StoredFile
 from nerima_core.files.services import content_of, discard
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 
 _REASON = "パスワードなどを含むファイルの廃棄"
 _AFTER_IMPORT = (
@@ -42,7 +42,7 @@ def examine_stored_files(runs: QuerySet[ImportRun]) -> list[ImportRun]:
         places = {stored: place_of_passwords(run.register, stored) for stored in run.files}
         return discard_files(run, places) if any(places.values()) else None
 
-    return [run for run in failures.each(runs.select_related("file").order_by("pk"), examine) if run]
+    return [run for run in error_isolation.each(runs.select_related("file").order_by("pk"), examine) if run]
 
 
 def examine_unchecked_files(now: datetime) -> None:

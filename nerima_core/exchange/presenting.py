@@ -6,7 +6,7 @@ from django.http import HttpRequest
 from django.urls import reverse
 
 from nerima_core.common.tables.decoding import LABELS
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.exchange import registers, services
 from nerima_core.exchange.drafts import Outcome
 from nerima_core.exchange.holding import broken_off_words, is_at_work, is_broken_off

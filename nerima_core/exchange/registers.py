@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from nerima_core.common.exporting import offer_all_items
+from nerima_core.common.list_exports import offer_all_items
 from nerima_core.exchange.exports import whole
 
 if TYPE_CHECKING:

@@ -13,8 +13,8 @@ from typing import Any
 from import_export.resources import Resource
 from tablib import Dataset
 
-from nerima_core.common.tables.characters import GETA, cp932_form
-from nerima_core.exchange import damaged_codes, doubts
+from nerima_core.common.tables.cp932 import GETA, cp932_form
+from nerima_core.exchange import damaged_codes, plausibility_questions
 from nerima_core.exchange.cells import Answer, Choice, Day
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.departments import DepartmentName
@@ -22,7 +22,7 @@ from nerima_core.exchange.drafts import Change, Draft, Fault, Outcome, Unknown
 from nerima_core.exchange.options import Options
 from nerima_core.exchange.questions import Question
 from nerima_core.exchange.rows import Record, correct, fill_in, lines_of, match_values
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 KEY = "id"  # 管理番号: says which entry a row means, and nothing about it
 STEP_ROWS = 200  # how often a long check says how far it is
@@ -181,7 +181,7 @@ class RegisterResource(Resource):
 
     def _doubt(self, columns: Sequence[Column]) -> None:
         """What does not look like its kind holds its row, until the clerk corrects or accepts it."""
-        asked = (doubts.of_values(self.drafts, column) for column in columns if not column.readonly)
+        asked = (plausibility_questions.of_values(self.drafts, column) for column in columns if not column.readonly)
         codes = (damaged_codes.questions(self.drafts, column, self.stored_codes(column)) for column in columns)
         for draft, question in chain(*codes, *asked, self.twins_asked()):
             if not self.options.accepts(question):
@@ -272,7 +272,7 @@ class RegisterResource(Resource):
         """Return the register's codes, if the column identifies its entries by them."""
         return ()
 
-    def twins_asked(self) -> doubts.Asked:
+    def twins_asked(self) -> plausibility_questions.Asked:
         """The questions about rows that are nearly something that the register has."""
         return iter(())
 

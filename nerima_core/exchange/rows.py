@@ -23,7 +23,7 @@ _PARTS = re.compile(r"([、,，;；\n])")
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class RowLocation:
     """Where a row stands. `sheet` names the sheet, and the file before it, only where there are several.
 
     In a swapped table `number` counts the columns, and `part` is the table's first row.
@@ -37,12 +37,12 @@ class Place:
         return f"「{self.sheet}」の{self.number}" if self.sheet else str(self.number)
 
 
-class Line(int):
+class RowNumber(int):
     """A row's key, unique and rising through all sheets; in a message (`f"{line}行目"`) it reads as its place."""
 
-    place: Place
+    place: RowLocation
 
-    def __new__(cls, key: int, place: Place) -> Self:
+    def __new__(cls, key: int, place: RowLocation) -> Self:
         line = super().__new__(cls, key)
         line.place = place
         return line
@@ -50,7 +50,7 @@ class Line(int):
     def __str__(self) -> str:
         return str(self.place)
 
-    def __reduce__(self) -> tuple[type[Self], tuple[int, Place]]:
+    def __reduce__(self) -> tuple[type[Self], tuple[int, RowLocation]]:
         return type(self), (int(self), self.place)
 
 
@@ -69,7 +69,7 @@ class Record:
     stands_for heading → the one that is corrected in its place, where a register makes its own rows; empty for none
     """
 
-    place: Place
+    place: RowLocation
     cells: dict[str, str]
     merged: frozenset[str] = frozenset()
     typed: Mapping[str, str] = field(default_factory=dict)
@@ -90,13 +90,13 @@ class Record:
 
 
 @dataclass
-class Source:
+class SourceColumn:
     """A column of the file.
 
     parts    its heading, from the upper header row down
     letter   where it stands; empty in a 単票
     target   the register's heading; empty where it is left aside
-    verdict  how that was found: a key of `exchange.importing.headings.VERDICTS`
+    verdict  how that was found: a key of `exchange.importing.column_mapping.VERDICTS`
     suffix   what tells it from an earlier column with the same heading
     """
 
@@ -123,7 +123,7 @@ class Source:
 class Omitted:
     """A row that is not imported; a whole sheet has the number 0."""
 
-    place: Place
+    place: RowLocation
     why: LeftOut
     text: str
 
@@ -158,7 +158,7 @@ def correct(records: Sequence[Record], corrections: Sequence[Mapping[str, Any]])
 
 def correction_words(correction: Mapping[str, Any]) -> str:
     """「5行目の登録年月日」."""
-    place = Place(correction.get("sheet", ""), correction["row"])
+    place = RowLocation(correction.get("sheet", ""), correction["row"])
     return f"{place}行目{'（同じ値の行を含む）' if correction.get('alike') else ''}の{correction['column']}"
 
 
@@ -194,9 +194,9 @@ def match_values(
                 record.remarks.append(Remark(label, f"「{text[:40]}」は、指定のとおり「{matched[:40]}」と読みました。"))
 
 
-def lines_of(records: Sequence[Record]) -> Iterator[Line]:
+def lines_of(records: Sequence[Record]) -> Iterator[RowNumber]:
     """A key for each record: its row's number, as long as that rises."""
     key = 0
     for record in records:
         key = max(key + 1, record.place.number)
-        yield Line(key, record.place)
+        yield RowNumber(key, record.place)

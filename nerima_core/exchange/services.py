@@ -9,17 +9,17 @@ from django.db.models import Q
 from django.utils import timezone
 
 from nerima_core.common.tables.budget import Budget
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.decoding import decode
 from nerima_core.common.tables.limits import AT_ONCE
-from nerima_core.common.tables.reading import is_short
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.reader import is_short
 from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.applying import ACTION, apply_run, books_of, check_run, forget_cells, locked, locked_for_check
 from nerima_core.exchange.errors import HoldsPasswords, NotConfirmed
 from nerima_core.exchange.holding import is_at_work, is_broken_off, refuse_second, refuse_while_written, release
 from nerima_core.exchange.importing import passwords
-from nerima_core.exchange.importing.matchings import remember
+from nerima_core.exchange.importing.saved_mappings import remember
 from nerima_core.exchange.models import ImportFile, ImportReading, ImportRun, RunState
 from nerima_core.exchange.options import Options
 from nerima_core.exchange.password_files import place_of_passwords
@@ -29,9 +29,9 @@ from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.files.services import content_of, require_acceptable, store
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices import jobs
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import DepartmentKind, User
 from nerima_core.organization.services import add_department, head_organ
 
@@ -202,7 +202,7 @@ def may_read(user: User, stored: StoredFile) -> bool:
 def may_import(user: Actor, register: Register) -> bool:
     """Whether the person may bring files into `register`."""
     is_allowed = rules.may(user, ACTION) and (not register.also or rules.may(user, register.also))
-    return is_allowed and modules.is_on(register.list_url)
+    return is_allowed and features.is_on(register.list_url)
 
 
 def look(run: ImportRun, *, actor: User) -> ImportRun:

@@ -24,7 +24,7 @@ from django_htmx.middleware import HtmxDetails
 
 from nerima_core.common import progress
 from nerima_core.common.middleware import Middleware
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.files.private import LIFETIME_WORDS, Expired, PrivateFolder
 from nerima_core.history.errors import DomainError
 from nerima_core.notices import jobs
@@ -92,7 +92,7 @@ class SlowRequestMiddleware(Middleware):
             with time_limit(request):
                 return self.get_response(request)
         except progress.OutOfTime:
-            return go_to(request, "view_job", pk=_job_for(request).pk)
+            return htmx_redirect(request, "view_job", pk=_job_for(request).pk)
 
     def process_view(self, request: Any, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:
         """The kept response, for its owner."""

@@ -10,13 +10,13 @@ from django.db.models import QuerySet
 from tablib import Dataset
 
 from nerima_core.common.municipality import localize, localize_lazy
-from nerima_core.common.plausibility.kinds import Kind
+from nerima_core.common.plausibility.kinds import ValueKind
 from nerima_core.exchange.cells import Answer, Choice, Day, Text, Value, plain
 from nerima_core.exchange.columns import Column, model_column
+from nerima_core.exchange.current_roles import ANSWERS, LABEL, PresentRoles
 from nerima_core.exchange.departments import HEADINGS, DepartmentName
 from nerima_core.exchange.drafts import Change, Draft, Fault, Outcome, Remark
 from nerima_core.exchange.lives import ACTION, Faults
-from nerima_core.exchange.present_roles import ANSWERS, LABEL, PresentRoles
 from nerima_core.exchange.resources import RegisterResource, Step, no_step
 from nerima_core.exchange.rosters import (
     NAMES,
@@ -31,7 +31,7 @@ from nerima_core.exchange.rosters import (
 from nerima_core.exchange.rows import Record
 from nerima_core.exchange.versioned import ID, id_text, is_number
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.administrators import Term, check_terms, keeping_an_administrator
 from nerima_core.organization.errors import LastAdministrator
 from nerima_core.organization.models import Assignment, Department, Role, User
@@ -99,7 +99,7 @@ class UserResource(RegisterResource):
 
     id = Column("id", ID, note="担当の、このシステムの番号。新しい担当は空欄")
     username = model_column(User, "username", SignInName(), required=True, also=SIGN_IN_NAMES, fallbacks=NUMBERS)
-    name = model_column(User, "name", Text().of(Kind.NAME), required=True, also=NAMES)
+    name = model_column(User, "name", Text().of(ValueKind.NAME), required=True, also=NAMES)
     email = model_column(User, "email", also=("メール", "Eメール", "e-mail"))
     is_active = model_column(User, "is_active", Answer("有効", "無効"), note="有効、または無効。空欄は変更なし")
     department = model_column(

@@ -18,13 +18,13 @@ from django.core.exceptions import ValidationError
 from tablib import Dataset
 
 from nerima_core.common.wareki import format_date
-from nerima_core.exchange import doubts
+from nerima_core.exchange import plausibility_questions
 from nerima_core.exchange.cells import plain, spelling_key
 from nerima_core.exchange.drafts import Change, Draft, Remark
 from nerima_core.exchange.lives import Entry, Faults, Life, LifeWriter
 from nerima_core.exchange.resources import OWN_NUMBERS, Step, no_step
 from nerima_core.exchange.states import CHUNK, VersionStates
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 SLICE = 500  # rows written before the next are made
 ID = "管理番号"
@@ -206,10 +206,12 @@ class VersionedResource(VersionStates):
         draft.state = present
         return []
 
-    def twins_asked(self) -> doubts.Asked:
+    def twins_asked(self) -> plausibility_questions.Asked:
         """Names that are nearly those of their department's entries; one statement."""
         known = self.get_queryset().values_list("department", "name")
-        return doubts.of_twins_within("department", self.drafts, self.fields["name"], known, spelling_key)
+        return plausibility_questions.of_twins_within(
+            "department", self.drafts, self.fields["name"], known, spelling_key
+        )
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """The name in the file, else the one in the register."""

@@ -8,8 +8,8 @@ class FilesConfig(AppConfig):
     verbose_name = "添付"
 
     def ready(self) -> None:
-        from nerima_core.files import checks, issued  # noqa: F401  (checks registers itself)
+        from nerima_core.files import checks, issued_pdfs  # noqa: F401  (checks registers itself)
         from nerima_core.files.gate.services import register_copies
 
-        issued.register_keeping()
+        issued_pdfs.register_keeping()
         register_copies()

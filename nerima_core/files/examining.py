@@ -12,8 +12,8 @@ from typing import Any, NamedTuple
 from nerima_core.common import file_formats
 from nerima_core.common.tables.archives import OLE, ZIP, has_too_many_parts, is_locked
 from nerima_core.common.tables.budget import Budget, OverBudget
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.decoding import decode
-from nerima_core.common.tables.shapes import TableError
 from nerima_core.files.errors import (
     BrokenFile,
     EmptyFile,

@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 from django import forms
 from django.core.exceptions import ValidationError
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.files import purposes
 from nerima_core.files.errors import FileRefused
 from nerima_core.files.examining import examine
@@ -20,7 +20,7 @@ class Upload(NamedTuple):
     content: bytes
 
 
-class AttachScanForm(WardForm):
+class AttachScanForm(ProjectForm):
     """写しの添付."""
 
     title = forms.CharField(
@@ -35,7 +35,7 @@ class AttachScanForm(WardForm):
         self.fields = {"file": CheckedFileField(label="ファイル", purpose=purpose), **self.fields}
 
 
-class RemoveScanForm(WardForm):
+class RemoveScanForm(ProjectForm):
     """写しの取りはずし."""
 
     reason = forms.CharField(label="理由", widget=forms.Textarea(attrs={"rows": 4, "class": "in-t"}))

@@ -8,12 +8,12 @@ import re
 import unicodedata
 from collections.abc import Iterator
 
-from nerima_core.files.blackout import name_shapes, names
-from nerima_core.files.blackout.characters import folded_character
-from nerima_core.files.blackout.lexicon import NAMES, PLACE, Lexicon
-from nerima_core.files.blackout.patterns import KANJI, Span
-from nerima_core.files.blackout.schools import schools
-from nerima_core.files.blackout.titled_names import has_title, titled_names
+from nerima_core.files.redaction_engine import name_shapes, names
+from nerima_core.files.redaction_engine.characters import folded_character
+from nerima_core.files.redaction_engine.lexicon import NAMES, PLACE, Lexicon
+from nerima_core.files.redaction_engine.patterns import KANJI, Span
+from nerima_core.files.redaction_engine.schools import schools
+from nerima_core.files.redaction_engine.titled_names import has_title, titled_names
 from nerima_core.organization.models import Department
 
 # Some rules take quadratic time, so a very long sentence is cut at a comma or a blank.

@@ -10,7 +10,7 @@ from django.template.loader import render_to_string
 
 from nerima_core.common.limits import MAX_TEXT
 from nerima_core.common.middleware import Middleware
-from nerima_core.common.sent_texts import BodyEnds, typed_in
+from nerima_core.common.submitted_input import BodyEnds, typed_in
 from nerima_core.files.kinds import MEGABYTE
 
 PATIENCE = 20  # times the limit: so much is still heard out, because a browser reads no answer before it has sent

@@ -15,7 +15,7 @@ from django.core.files.base import ContentFile
 from django.tasks import task
 from django.utils import timezone
 
-from nerima_core.common import failures
+from nerima_core.common import error_isolation
 from nerima_core.files.storage import store
 from nerima_core.history import casekeys
 from nerima_core.history.errors import DomainError
@@ -92,7 +92,7 @@ class PrivateFolder:
 
 def sweep(now: datetime) -> None:
     """Delete the folders whose time is over, and those that no longer say whose they are."""
-    failures.each(_list(f"{_ROOT}/")[0], lambda name: _delete_if_expired(name, now))
+    error_isolation.each(_list(f"{_ROOT}/")[0], lambda name: _delete_if_expired(name, now))
 
 
 def _delete_if_expired(name: str, now: datetime) -> None:

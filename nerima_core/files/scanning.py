@@ -12,9 +12,9 @@ from nerima_core.files.kinds import MEGABYTE, SCANS
 from nerima_core.files.models import Scan, StoredFile
 from nerima_core.files.purposes import Purpose, Reach
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import User
 
 LIMIT = 50 * MEGABYTE
@@ -101,7 +101,7 @@ class Panel:
 @transaction.atomic
 def attach(scans: Scans, version: Any, *, name: str, content: bytes, title: str, actor: Actor) -> Scan:
     """写しの添付: store the file and hang it on `version`. Raises NotPermitted, FileRefused, ValidationError."""
-    version = locked(version, actor, scans.attach)
+    version = lock_and_authorize(version, actor, scans.attach)
     if version.valid_from is None and scans.versions().filter(supersedes=version).exists():
         raise DomainError(
             "この版は、効力が生じる前に置き換えられました。登録のページから、現在の版に添付してください。"
@@ -115,5 +115,5 @@ def attach(scans: Scans, version: Any, *, name: str, content: bytes, title: str,
 def remove(scans: Scans, scan: Scan, *, reason: str, actor: Actor) -> Scan:
     """写しの取りはずし: the scan is no longer shown; row and file stay. Raises NotPermitted, ReasonRequired."""
     scan = scans.model.objects.select_for_update(of=("self",)).get(pk=scan.pk)
-    locked(scan.version, actor, scans.remove)
+    lock_and_authorize(scan.version, actor, scans.remove)
     return scan.store_as(actor, action=scans.remove, reason=reason, is_removed=True)

@@ -11,7 +11,7 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef, QuerySet
 from django.utils import timezone
 
-from nerima_core.common import failures
+from nerima_core.common import error_isolation
 from nerima_core.common.file_names import safe_name
 from nerima_core.files import purposes
 from nerima_core.files.errors import ContentChanged, Discarded
@@ -20,7 +20,7 @@ from nerima_core.files.kinds import FileType
 from nerima_core.files.models import FileInspection, StoredFile
 from nerima_core.files.storage import MOST_IN_MEMORY, digest_of, digest_of_file, holds, place_of
 from nerima_core.files.storage import store as storage
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 
@@ -117,7 +117,7 @@ def remove_unclaimed(now: datetime) -> None:
         _, names = storage().listdir(UNCLAIMED)
     except FileNotFoundError:  # nothing was ever stored
         return
-    failures.each(names, remove)
+    error_isolation.each(names, remove)
 
 
 def require_acceptable(name: str, content: bytes, *, purpose: str) -> None:
@@ -184,11 +184,11 @@ def discard_old_files(*, actor: Actor, at: datetime) -> int:
         return len(discard(kept.filter(pk=stored.pk), action="discard_file", actor=actor, at=at))
 
     try:
-        return sum(failures.each(old, discard_one))
+        return sum(error_isolation.each(old, discard_one))
     finally:
         # What the store could not remove, now or in the days before: doing it twice does no harm.
         digests = set(StoredFile.objects.filter(discarded_at__gte=at - REMOVED_AGAIN).values_list("digest", flat=True))
-        transaction.on_commit(lambda: failures.each(digests, _remove_unless_kept))
+        transaction.on_commit(lambda: error_isolation.each(digests, _remove_unless_kept))
 
 
 def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor, at: datetime) -> list[StoredFile]:

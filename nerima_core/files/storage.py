@@ -12,7 +12,7 @@ from typing import Any
 from django.core.files import File
 from django.core.files.storage import FileSystemStorage, Storage, storages
 
-from nerima_core.common import scratch
+from nerima_core.common import temp_files
 
 MOST_IN_MEMORY = 1024 * 1024  # bytes; a larger content is passed on piece by piece
 _LONGEST_WRITE = timedelta(minutes=10)
@@ -28,7 +28,7 @@ class DigestStorage(FileSystemStorage):
     def _save(self, name: str, content: Any) -> str:
         path = Path(self.path(name))
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        with scratch.whole_file(path) as file:
+        with temp_files.whole_file(path) as file:
             for chunk in content.chunks():
                 file.write(chunk)
         return name
@@ -38,7 +38,7 @@ def sweep_unfinished(now: datetime) -> None:
     """Remove what a killed process was writing, where it had a name: on some file systems, and in earlier releases."""
     storage = store()
     if isinstance(storage, DigestStorage):
-        for path in Path(storage.location).glob(f"??/??/{scratch.UNFINISHED}*"):
+        for path in Path(storage.location).glob(f"??/??/{temp_files.UNFINISHED}*"):
             with suppress(FileNotFoundError):
                 if path.stat().st_mtime < (now - _LONGEST_WRITE).timestamp():
                     path.unlink()

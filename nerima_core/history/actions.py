@@ -12,7 +12,7 @@ from nerima_core.history.errors import ReasonRequired
 
 
 class Effect(Enum):
-    """What the entry of an action stands for (`history.unchanged`)."""
+    """What the entry of an action stands for (`history.no_op_saves`)."""
 
     ACT = auto()  # it counts even if no column changes
     SAVE = auto()  # it means nothing unless something changes

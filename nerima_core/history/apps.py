@@ -26,7 +26,7 @@ def _put_triggers_away(using: str, **kwargs: Any) -> None:
 
 def _close_the_trail(using: str, **kwargs: Any) -> None:
     """Every table of the trail refuses changes from here on; what stood before there was a chain is its beginning."""
-    from nerima_core.history import chain, deleted, triggers
+    from nerima_core.history import chain, deleted_rows, triggers
     from nerima_core.history.links import Link
 
     connection = connections[using]
@@ -39,4 +39,4 @@ def _close_the_trail(using: str, **kwargs: Any) -> None:
             for model in tables.values():
                 chain.await_link(model, model.objects.order_by("pk").values_list("pk", flat=True))
     triggers.install(connection, [*tables, Link._meta.db_table])
-    deleted.reserve_keys(connection, [(model.instance_type, name) for name, model in tables.items()])
+    deleted_rows.reserve_keys(connection, [(model.instance_type, name) for name, model in tables.items()])

@@ -11,10 +11,10 @@ from typing import Any
 from django.db import connection, models, transaction
 from django.utils import timezone
 
-from nerima_core.history import actions, unchanged
+from nerima_core.history import actions, no_op_saves
 from nerima_core.history.chain import await_link
 from nerima_core.history.signals import describe, rows_written
-from nerima_core.history.writing import Actor, Write, writing
+from nerima_core.history.write_context import Actor, WriteContext, writing
 
 BATCH = 500  # rows a statement; SQLite allows 32,766 parameters
 
@@ -26,7 +26,7 @@ def create_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str
     Raises ReasonRequired, and IntegrityError for what the database refuses; then none of them is there.
     """
     if rows:
-        write = Write(actor, action, actions.reason_or_label(action, reason))
+        write = WriteContext(actor, action, actions.reason_or_label(action, reason))
         with writing(write):
             models.QuerySet(type(rows[0])).bulk_create(rows, batch_size=BATCH)
         _leave_trail(rows, write, "+")
@@ -36,7 +36,7 @@ def create_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str
 def save_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str = "") -> None:
     """Write every field of `rows`, standing ones of one table that were cleaned already. Raises as `create_all_as`."""
     if rows:
-        write = Write(actor, action, actions.reason_or_label(action, reason))
+        write = WriteContext(actor, action, actions.reason_or_label(action, reason))
         key = rows[0]._meta.pk.name
         fields = [field.name for field in rows[0]._meta.concrete_fields if not field.primary_key]
         # INSERT … ON CONFLICT, because bulk_update builds a CASE for every field of every row: some fifty times slower.
@@ -51,14 +51,14 @@ def save_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str =
 def delete_all_as(rows: Sequence[models.Model], actor: Actor, *, action: str, reason: str = "") -> None:
     """Delete `rows` of one table; their last history rows hold all that they said. Only for a strike-out."""
     if rows:
-        _leave_trail(rows, Write(actor, action, actions.reason_or_label(action, reason)), "-")
+        _leave_trail(rows, WriteContext(actor, action, actions.reason_or_label(action, reason)), "-")
         doomed: models.QuerySet = models.QuerySet(type(rows[0])).filter(pk__in=[row.pk for row in rows])
         doomed._raw_delete(doomed.db)  # `delete` would add history rows of its own
 
 
-def _leave_trail(rows: Sequence[Any], write: Write, kind: str) -> None:
+def _leave_trail(rows: Sequence[Any], write: WriteContext, kind: str) -> None:
     """A strike-out destroys the key at once, so its reason stays in clear: nothing else says why the rows are gone."""
-    unchanged.release(write.action)
+    no_op_saves.release(write.action)
     is_keyed = kind != "-" and write.reason != actions.label(write.action)
     for key, group in groupby(rows, lambda row: row.text_key if is_keyed else None):
         _copy(list(group), write, kind, is_keyed=key is not None)
@@ -66,7 +66,7 @@ def _leave_trail(rows: Sequence[Any], write: Write, kind: str) -> None:
         rows_written.send(type(rows[0]), rows=rows)
 
 
-def _copy(rows: Sequence[Any], write: Write, kind: str, *, is_keyed: bool) -> None:
+def _copy(rows: Sequence[Any], write: WriteContext, kind: str, *, is_keyed: bool) -> None:
     """One history row for each, copied within the database: it has all the values already."""
     model: Any = rows[0].history.model
     entry = model(history_date=timezone.now(), history_type=kind, history_user_id=write.actor.pk)

@@ -8,11 +8,11 @@ from typing import Any
 
 from django.db import models
 
-from nerima_core.common import fiscal_year, last_days
+from nerima_core.common import fiscal_year, inclusive_end_dates
 from nerima_core.common.templatetags.ui import moment_text
 from nerima_core.common.wareki import format_date
-from nerima_core.history import actions, deleted
-from nerima_core.history.keyed_texts import Decrypted
+from nerima_core.history import actions, deleted_rows
+from nerima_core.history.encrypted_texts import Decrypted
 from nerima_core.history.versions import VersionModel
 
 
@@ -26,7 +26,7 @@ class Change:
 
 
 @dataclass(frozen=True)
-class Entry:
+class HistoryEntry:
     """One write: when, who, what, why, and the fields it changed (`SHOWN_AT_CREATION` for the row's first).
 
     `row` is the tracked row, `before` and `after` are its history rows.
@@ -60,8 +60,8 @@ _SNAPSHOT_FIELDS = {"published_facts", "waived_updates"}
 def entries(
     rows: Iterable[models.Model],
     subjects: Mapping[models.Model, str] | None = None,
-    reword: Callable[[Entry], Entry] = lambda entry: entry,
-) -> list[Entry]:
+    reword: Callable[[HistoryEntry], HistoryEntry] = lambda entry: entry,
+) -> list[HistoryEntry]:
     """The history of `rows` (tracked instances), newest first. One query for each table that they stand in.
 
     With `subjects`, the words for each row, what one request wrote by one action is one entry about several rows.
@@ -70,7 +70,7 @@ def entries(
     """
     rows = list(rows)
     trails = trails_of(rows)
-    found: list[tuple[datetime, int, Entry]] = []
+    found: list[tuple[datetime, int, HistoryEntry]] = []
     for row in rows:
         trail = _last_of_each_step(trails[type(row), row.pk])
         names = Names(row)
@@ -124,13 +124,13 @@ def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
     return found
 
 
-def _grouped(found: list[tuple[datetime, int, Entry]]) -> list[Entry]:
+def _grouped(found: list[tuple[datetime, int, HistoryEntry]]) -> list[HistoryEntry]:
     """One entry for each request and action; what no request wrote (a command) stays by itself."""
-    main: dict[tuple[str, int], Entry] = {}
+    main: dict[tuple[str, int], HistoryEntry] = {}
     for *_, entry in found:
         if not actions.is_accessory(entry.action):
             main.setdefault((entry.after.request_id, entry.after.history_user_id), entry)
-    groups: dict[object, list[tuple[datetime, int, Entry]]] = {}
+    groups: dict[object, list[tuple[datetime, int, HistoryEntry]]] = {}
     for number, (when, serial, entry) in enumerate(found):
         request = entry.after.request_id
         if request and actions.is_accessory(entry.action):
@@ -142,12 +142,12 @@ def _grouped(found: list[tuple[datetime, int, Entry]]) -> list[Entry]:
     return [joined(_telling([entry for *_, entry in group])) for group in newest_first]
 
 
-def _telling(parts: list[Entry]) -> list[Entry]:
+def _telling(parts: list[HistoryEntry]) -> list[HistoryEntry]:
     """Leave out the rows of which a step only renewed the bookkeeping, if it did more."""
     return [part for part in parts if part.changes or not part.after.instance_type.BOOKKEEPING] or parts
 
 
-def joined(parts: list[Entry]) -> Entry:
+def joined(parts: list[HistoryEntry]) -> HistoryEntry:
     """The parts as one; a change that is the same on all of them is told once, others with the row's words."""
     if len(parts) == 1:
         return parts[0]
@@ -166,8 +166,8 @@ def joined(parts: list[Entry]) -> Entry:
     return replace(parts[0], subject="、".join(subjects), changes=changes, reason=reason)
 
 
-def _entry(row: models.Model, before: Any, after: Any, names: Names, subject: str) -> Entry:
-    return Entry(
+def _entry(row: models.Model, before: Any, after: Any, names: Names, subject: str) -> HistoryEntry:
+    return HistoryEntry(
         when=after.history_date,
         actor_name=after.actor_name,
         actor_department=after.actor_department,
@@ -198,11 +198,15 @@ def _first_values(after: Any, names: Names) -> list[Change]:
 
 def _changes_on_page(row: models.Model, before: Any, after: Any, names: Names) -> list[Change]:
     """The end of a setting's period is shown as its form asks for it."""
-    old, new = (getattr(state, last_days.STORED, None) for state in (before, after))
+    old, new = (getattr(state, inclusive_end_dates.STORED, None) for state in (before, after))
     if old == new or isinstance(row, VersionModel):
         return _changes(before, after, names, bookkeeping_of(after.instance_type))
-    end = Change(last_days.last_day_label(type(row)), last_days.last_day_text(old), last_days.last_day_text(new))
-    return [*_changes(before, after, names, [last_days.STORED]), end]
+    end = Change(
+        inclusive_end_dates.last_day_label(type(row)),
+        inclusive_end_dates.last_day_text(old),
+        inclusive_end_dates.last_day_text(new),
+    )
+    return [*_changes(before, after, names, [inclusive_end_dates.STORED]), end]
 
 
 def _changes(before: Any, after: Any, names: Names, without: Collection[str] = ()) -> list[Change]:
@@ -268,7 +272,7 @@ class Names:
 
     def learn(self, model: Any, keys: Collection[Any]) -> None:
         """Ask for the names of many rows at once."""
-        found = deleted.in_bulk(model, [key for key in keys if (model, key) not in self._known])
+        found = deleted_rows.in_bulk(model, [key for key in keys if (model, key) not in self._known])
         self._known |= {(model, key): str(target) for key, target in found.items()}
 
     def shown(self, field: models.Field, value: Any) -> str:
@@ -302,6 +306,6 @@ class Names:
     def _related(self, model: Any, pk: Any) -> str:
         key = (model, pk)
         if key not in self._known:
-            target = deleted.in_bulk(model, [pk]).get(pk)
+            target = deleted_rows.in_bulk(model, [pk]).get(pk)
             self._known[key] = str(target) if target is not None else str(pk)
         return self._known[key]

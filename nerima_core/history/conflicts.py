@@ -8,7 +8,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from nerima_core.common.boxes import one_text
+from nerima_core.common.field_values import one_text
 from nerima_core.history.errors import DomainError, StaleEdit
 
 # (name of a field, its value) → the value as a person reads it

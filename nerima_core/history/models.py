@@ -8,14 +8,14 @@ from django.db import models, transaction
 from simple_history.manager import HistoricalQuerySet, HistoryManager
 from simple_history.models import HistoricalRecords
 
-from nerima_core.history import actions, unchanged
+from nerima_core.history import actions, no_op_saves
 from nerima_core.history.casekeys import CaseKey
+from nerima_core.history.encrypted_texts import KeyedTextField
 from nerima_core.history.errors import NothingIsDeleted, TrailIsAppendOnly, WriteWithoutActor
-from nerima_core.history.keyed_texts import KeyedTextField
 from nerima_core.history.links import Link
 from nerima_core.history.rechecks.results import RecheckResult
 from nerima_core.history.signals import rows_written
-from nerima_core.history.writing import Actor, Write, current_write, writing
+from nerima_core.history.write_context import Actor, WriteContext, current_write, writing
 
 __all__ = [
     "CaseKey",
@@ -150,14 +150,14 @@ class TrackedWrites(models.Model):
         """Write this row and its history row as `actor`, for `action` (a code of the permission table).
 
         Raises ReasonRequired when the action demands a reason and none was typed, and whatever the database refuses;
-        then neither row is there. A request's edit that changes nothing writes neither (`history.unchanged`).
+        then neither row is there. A request's edit that changes nothing writes neither (`history.no_op_saves`).
         """
-        write = Write(actor, action, actions.reason_or_label(action, reason))
-        if unchanged.holds_back(self, write):
+        write = WriteContext(actor, action, actions.reason_or_label(action, reason))
+        if no_op_saves.holds_back(self, write):
             return self
         self._history_user = actor if actor.pk is not None else None
         with transaction.atomic(), writing(write):
-            unchanged.release(action, self)
+            no_op_saves.release(action, self)
             self.save()
             rows_written.send(type(self), rows=[self])
         return self

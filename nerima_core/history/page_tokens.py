@@ -2,7 +2,7 @@
 
 `{% csrf_token %}` adds it (web/templatetags/tokens.py), so no form has to ask for it. It costs no query, because the
 trail's position is read with the user (notices/auth.py). A signed-in POST without it is refused
-(web/second_presses.py). It is signed for its user, and for the step that shows what has changed since: an invented or
+(web/double_submit.py). It is signed for its user, and for the step that shows what has changed since: an invented or
 borrowed position would reveal earlier texts that they never had before them.
 """
 
@@ -12,7 +12,7 @@ from typing import NamedTuple
 from django.core.signing import BadSignature, Signer
 from django.http import HttpRequest
 
-from nerima_core.history.writing import current_request_id
+from nerima_core.history.write_context import current_request_id
 
 FIELD = "page_token"  # static/js/buffer.js expects a field that ends in "token" to differ each time
 

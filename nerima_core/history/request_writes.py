@@ -10,7 +10,7 @@ from django.dispatch import receiver
 from nerima_core.history import actions
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.signals import rows_written
-from nerima_core.history.writing import current_request_id, current_write
+from nerima_core.history.write_context import current_request_id, current_write
 
 
 @dataclass

@@ -12,9 +12,9 @@ from simple_history.signals import post_create_historical_record, pre_create_his
 
 from nerima_core.history import actions
 from nerima_core.history.chain import await_link
+from nerima_core.history.encrypted_texts import encrypted
 from nerima_core.history.errors import WriteWithoutActor
-from nerima_core.history.keyed_texts import encrypted
-from nerima_core.history.writing import Write, current_request_id, current_write
+from nerima_core.history.write_context import WriteContext, current_request_id, current_write
 
 # Sent with `rows` (of one table, `sender`) once they and their history rows are written, inside the transaction of the
 # write: what is derived from rows (search documents) is renewed with them or not at all.
@@ -36,7 +36,7 @@ def link_later(sender: Any, history_instance: Any, **kwargs: Any) -> None:
     await_link(type(history_instance), [history_instance.pk])
 
 
-def describe(history_instance: Any, write: Write, row: Model | None = None) -> None:
+def describe(history_instance: Any, write: WriteContext, row: Model | None = None) -> None:
     """Actor, action, reason (under the key of `row`) and request id of `write` onto an unsaved history row."""
     actor = write.actor.acting_as(write.action)
     history_instance.action = write.action

@@ -7,7 +7,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.call_offs import CallOff, call_off_in
+from nerima_core.history.cancellations import CallOff, call_off_in
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
 

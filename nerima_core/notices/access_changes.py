@@ -6,7 +6,7 @@ from typing import Any
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import current_request_id, current_write
+from nerima_core.history.write_context import current_request_id, current_write
 from nerima_core.notices.mail_text import about, mailable, with_note
 from nerima_core.notices.services import tell
 from nerima_core.organization.access_changes import REORGANIZE, approvers

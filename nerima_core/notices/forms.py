@@ -2,11 +2,11 @@
 
 from django import forms
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.organization.models import MailTiming
 
 
-class ChooseMailForm(WardForm):
+class ChooseMailForm(ProjectForm):
     """メールの届き方 of one's own notices."""
 
     timing = forms.ChoiceField(

@@ -13,7 +13,7 @@ from django.tasks import TaskResultStatus
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from nerima_core.notices import chores, queue
+from nerima_core.notices import periodic_jobs, queue
 from nerima_core.notices.models import Reminder
 from nerima_core.notices.tasks import run_hourly
 
@@ -21,15 +21,15 @@ _works: list[str] = []
 _works_at_start: list[str] = []
 
 
-def register(work: chores.Work, name: str = "", *, at_start: bool = True) -> None:
+def register(work: periodic_jobs.Work, name: str = "", *, at_start: bool = True) -> None:
     """Have `work` done each hour; called while the applications start."""
-    name = chores.define(work, name)
+    name = periodic_jobs.define(work, name)
     _works.append(name)
     if at_start:
         _works_at_start.append(name)
 
 
-def giving_way(work: Callable[[date, Callable[[], bool]], bool]) -> chores.Work:
+def giving_way(work: Callable[[date, Callable[[], bool]], bool]) -> periodic_jobs.Work:
     """For long work that stops, and returns False, when a job or a mail waits. It is called again after those."""
 
     def chore(now: datetime) -> None:
@@ -64,10 +64,10 @@ def plan_start(now: datetime) -> None:
 
 
 def run_at_start(now: datetime) -> None:
-    chores.run(_works_at_start, now)
+    periodic_jobs.run(_works_at_start, now)
 
 
 def run(now: datetime) -> None:
     """Plan the next look, then take this one."""
     plan(now + timedelta(hours=1))
-    chores.run(_works, now)
+    periodic_jobs.run(_works, now)

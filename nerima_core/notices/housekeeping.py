@@ -6,8 +6,8 @@ from django.core.management import call_command
 from django.db import transaction
 from django.utils import timezone
 
-from nerima_core.common import scratch
-from nerima_core.notices import chores, queue
+from nerima_core.common import temp_files
+from nerima_core.notices import periodic_jobs, queue
 from nerima_core.notices.models import UNFINISHED, Job, Notice
 
 KEEP_RESULTS = 14  # days: the queue's own rows of what was done, of use only for finding a fault
@@ -26,18 +26,21 @@ def _prune(now: datetime) -> None:
         Notice.objects.filter(read_at__lt=now - timedelta(days=KEEP_NOTICES)).delete()
 
 
-_more = [chores.define(queue.recover, "中断した処理の確認"), chores.define(_prune, "古い処理とお知らせの削除")]
+_more = [
+    periodic_jobs.define(queue.recover, "中断した処理の確認"),
+    periodic_jobs.define(_prune, "古い処理とお知らせの削除"),
+]
 
 
-def register(call: chores.Work, name: str = "") -> None:
+def register(call: periodic_jobs.Work, name: str = "") -> None:
     """Have other applications' old things cleared away too, as a chore `name`; called while the applications start."""
-    _more.append(chores.define(call, name))
+    _more.append(periodic_jobs.define(call, name))
 
 
 def tidy(now: datetime) -> None:
     """Sweep the temporary folders, which needs no database, and do every chore."""
-    scratch.sweep()
-    chores.run(_more, now)
+    temp_files.sweep()
+    periodic_jobs.run(_more, now)
     _tidied.add(timezone.localdate(now))
 
 

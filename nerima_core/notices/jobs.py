@@ -18,10 +18,10 @@ from django.db import InterfaceError, OperationalError, close_old_connections, t
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common import failures, municipality, write_lock
+from nerima_core.common import error_isolation, municipality, write_lock
 from nerima_core.common.shutdown import Stopped, stoppable
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import request_id
+from nerima_core.history.write_context import request_id
 from nerima_core.notices.errors import Cancelled
 from nerima_core.notices.life import signs
 from nerima_core.notices.mail_text import about, mailable
@@ -221,7 +221,7 @@ def run(job_pk: int) -> None:
 def note_interrupted() -> int:
     """中断の記録: what runs without a process is tried again, or its owner told; answers how many there were."""
     running = Job.objects.filter(state=JobState.RUNNING).order_by("pk").values_list("pk", flat=True)
-    return sum(failures.each(running, _note_interrupted))
+    return sum(error_isolation.each(running, _note_interrupted))
 
 
 @transaction.atomic

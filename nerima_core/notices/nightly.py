@@ -11,18 +11,18 @@ from django.tasks import TaskResultStatus
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from nerima_core.notices import chores, hourly, housekeeping, services
+from nerima_core.notices import hourly, housekeeping, periodic_jobs, services
 from nerima_core.notices.tasks import run_nightly
 
 HOUR = 2  # in the ward's time
 
 _works: list[str] = []
-_DIGESTS = chores.define(lambda now: services.send_digests(), "まとめメールの作成")
+_DIGESTS = periodic_jobs.define(lambda now: services.send_digests(), "まとめメールの作成")
 
 
-def register(work: chores.Work, name: str = "") -> None:
+def register(work: periodic_jobs.Work, name: str = "") -> None:
     """Have `work` done each night, as a chore `name`; called while the applications start."""
-    _works.append(chores.define(work, name))
+    _works.append(periodic_jobs.define(work, name))
 
 
 @transaction.atomic
@@ -38,5 +38,5 @@ def run(now: datetime) -> None:
     """The work of this night, the next one planned first; then the daily mails, and a look at what has failed."""
     plan(now)
     housekeeping.tidy(now)
-    chores.run([*_works, _DIGESTS], now)
+    periodic_jobs.run([*_works, _DIGESTS], now)
     hourly.plan(now)

@@ -4,7 +4,7 @@ from django.dispatch import receiver
 from django.utils import timezone
 
 from nerima_core.common.shutdown import stoppable
-from nerima_core.notices import chores, hourly, housekeeping, jobs, nightly
+from nerima_core.notices import hourly, housekeeping, jobs, nightly, periodic_jobs
 from nerima_core.notices.models import Job
 from nerima_core.notices.signals import chore_due, hour_due, job_due, night_due
 
@@ -37,4 +37,4 @@ def do_hour(is_start: bool = False, **kwargs: object) -> None:
 def do_chore(name: str, **kwargs: object) -> None:
     """Try a chore again."""
     with stoppable():
-        chores.repeat(name, timezone.now())
+        periodic_jobs.repeat(name, timezone.now())

@@ -8,8 +8,8 @@ from django.db import transaction
 from django.db.models import Model
 from django.utils import timezone
 
-from nerima_core.common import failures
-from nerima_core.history.writing import current_request_id
+from nerima_core.common import error_isolation
+from nerima_core.history.write_context import current_request_id
 from nerima_core.notices import mail_filters
 from nerima_core.notices.mail_text import Mailable, mail_text_of
 from nerima_core.notices.models import Notice
@@ -114,7 +114,7 @@ def choose_mail(*, actor: User, timing: MailTiming) -> None:
 def send_digests() -> None:
     """まとめメール: one to each person with notices that wait for it."""
     people = Notice.objects.filter(awaits_digest=True).order_by("user").values_list("user", flat=True).distinct()
-    failures.each(people, _send_digest)
+    error_isolation.each(people, _send_digest)
 
 
 @transaction.atomic

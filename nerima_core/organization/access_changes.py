@@ -16,7 +16,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history import actions
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import Actor, Write, current_write
+from nerima_core.history.write_context import Actor, WriteContext, current_write
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, Assignment, Role, User
@@ -150,7 +150,7 @@ def _before(rows: Sequence[Assignment]) -> list[Any]:
     return [trails[row.pk][-2] for row in rows]
 
 
-def _require_allowed(row: Assignment, before: Any, write: Write) -> None:
+def _require_allowed(row: Assignment, before: Any, write: WriteContext) -> None:
     if isinstance(write.reason, actions.Untyped):
         raise ReasonRequired(f"役割「{row.title}」の付与・変更")
     # A reorganisation carries the roles that people hold over to the successor, and its cancellation back.

@@ -16,17 +16,17 @@ from django.utils.text import smart_split
 
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.forms import refuse_grouping_stops, take_texts_as_seen
-from nerima_core.common.last_days import LastDayForm, last_day_label, short_last_day
+from nerima_core.common.inclusive_end_dates import LastDayForm, last_day_label, short_last_day
 from nerima_core.common.limits import limit_texts
 from nerima_core.common.paging import PER_PAGE
 from nerima_core.common.templatetags.wording import wareki_dense
 from nerima_core.common.text import spellings
-from nerima_core.history import changes, overwrites
-from nerima_core.organization import modules, rules
+from nerima_core.history import changes, lost_updates
+from nerima_core.organization import features, rules
 from nerima_core.organization.admin_filters import SectionFilter
 from nerima_core.organization.admin_links import RowLinksAdmin
 from nerima_core.organization.edit_effects import ConfirmingForm, Effects, Unconfirmed, effects_of, require_confirmed
-from nerima_core.organization.module_fields import hide_settings
+from nerima_core.organization.feature_fields import hide_settings
 from nerima_core.organization.row_history import readable_entries
 
 MOST_WORDS = 50  # each is a condition, and SQLite limits the depth of an expression
@@ -78,9 +78,9 @@ class _WithLimits(LastDayForm, ConfirmingForm):
         """Here, because the admin cannot show a refusal of `save_model`. Its transaction keeps the row locked."""
         type(self.instance)._base_manager.select_for_update().filter(pk=self.instance.pk).exists()
         try:
-            with overwrites.guard(self.request, lambda row, name: name in self.fields):
-                overwrites.check(self.instance)
-        except overwrites.LostUpdate as conflict:
+            with lost_updates.guard(self.request, lambda row, name: name in self.fields):
+                lost_updates.check(self.instance)
+        except lost_updates.LostUpdate as conflict:
             self.add_error(None, str(conflict))
 
 
@@ -106,7 +106,7 @@ class ReadOnlyAdmin(RowLinksAdmin):
     @property
     def module_names(self) -> list[str]:
         """By which a module may own the table."""
-        return [self.opts.app_label, self.view_action, *modules.words_off_in(self.opts.verbose_name)]
+        return [self.opts.app_label, self.view_action, *features.words_off_in(self.opts.verbose_name)]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet:
         """The rows in sight; lists, single rows, their histories and the actions all start from here."""
@@ -161,7 +161,7 @@ class ReadOnlyAdmin(RowLinksAdmin):
 
     def has_module_permission(self, request: HttpRequest) -> bool:
         """As the site itself, while the table's module is on."""
-        return rules.may(request.user, "admin") and modules.is_on(*self.module_names)
+        return rules.may(request.user, "admin") and features.is_on(*self.module_names)
 
     def has_view_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         """Who may open the admin and has the table's line."""

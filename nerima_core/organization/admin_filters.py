@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 
-from nerima_core.common.last_days import short_last_day
+from nerima_core.common.inclusive_end_dates import short_last_day
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import with_predecessors
 

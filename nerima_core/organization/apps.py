@@ -9,7 +9,7 @@ class OrganizationConfig(AppConfig):
 
     def ready(self) -> None:
         from nerima_core.history import actions
-        from nerima_core.organization.permissions.saves import effect_of
+        from nerima_core.organization.permissions.save_only_actions import effect_of
         from nerima_core.organization.rules import RULES
 
         for code, rule in RULES.items():
@@ -26,7 +26,7 @@ class OrganizationConfig(AppConfig):
         rows_written.connect(watch_assignments, sender=Assignment)
         rows_written.connect(watch_users, sender=self.get_model("User"))
 
-        from nerima_core.organization.moves import undo_log
+        from nerima_core.organization.staff_moves import undo_log
 
         for model in undo_log.COLUMNS:
             rows_written.connect(undo_log.note_written, sender=model)

@@ -9,7 +9,7 @@ from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 from nerima_core.organization.models import Assignment, Department, Role, User
 from nerima_core.organization.models.departments import successors_on
 from nerima_core.organization.models.users import in_service
-from nerima_core.organization.permissions.given import OF_ITS_STAFF
+from nerima_core.organization.permissions.delegated_actions import OF_ITS_STAFF
 
 SECTION_STAFF = (Role.CLERK, Role.HEAD, Role.IT)  # who do what is given to their 課
 _SUCCESSIONS = 3  # that an open case is followed through

@@ -61,7 +61,7 @@ def _nearest(*kinds: DepartmentKind) -> str:
 
 def _select(name: str, department: Any, levels: int = _LEVELS) -> Func:
     """Written out, because a Subquery cannot be correlated by another subquery's result, only by a field."""
-    table = f'"{Department._meta.db_table}"'  # quoted, so that `history.memo` sees it
+    table = f'"{Department._meta.db_table}"'  # quoted, so that `history.result_cache` sees it
     joins = (f"LEFT JOIN {table} d{level} ON d{level}.id = d{level - 1}.parent_id" for level in range(1, levels))
     return _Name(department, name=name, tables=f"{table} d0 {' '.join(joins)}", output_field=CharField())
 

@@ -11,8 +11,8 @@ from typing import Any, Protocol
 from django import forms
 from django.db.models import Model, Q, QuerySet
 
-from nerima_core.history.dependants import dependants
 from nerima_core.history.errors import DomainError
+from nerima_core.history.related_objects import dependants
 
 # (the row as stored or None, the row as edited) → what changes with it, as 「事故3件」. ValidationError refuses it.
 Effects = Callable[[Any, Any], list[str]]

@@ -9,8 +9,8 @@ from django.db.models import Case, Q, When
 from django.urls import reverse_lazy
 
 from nerima_core.common.formfields import RowsChosenField, WholeDateField
-from nerima_core.common.forms import WardForm, WardFormMixin
-from nerima_core.common.text import row_number
+from nerima_core.common.forms import ProjectForm, WardFormMixin
+from nerima_core.common.text import parse_pk
 from nerima_core.organization.models import Assignment, Department, DepartmentKind, Role, User
 from nerima_core.organization.reorganizing import NewDepartment
 from nerima_core.organization.roles import STAFF_ROLE_CHOICES
@@ -59,7 +59,7 @@ def _reason(help_text: str) -> forms.CharField:
     return forms.CharField(label="理由", widget=forms.Textarea(attrs={"rows": 2, "class": "in-t"}), help_text=help_text)
 
 
-class ReorganizeForm(WardForm):
+class ReorganizeForm(ProjectForm):
     """組織改正: the departments before, those after, the day and the reason."""
 
     before = RowsChosenField(
@@ -89,7 +89,7 @@ class ReorganizeForm(WardForm):
         units = alive.order_by("parent__name", "name", "pk")
         self.fields["existing"].queryset = units
         # The list scrolls: what is ticked already stands first.
-        ticked = [pk for pk in map(row_number, map(str, self["before"].value() or [])) if pk is not None]
+        ticked = [pk for pk in map(parse_pk, map(str, self["before"].value() or [])) if pk is not None]
         is_ticked = Case(When(pk__in=ticked, then=0), default=1)
         self.fields["before"].queryset = alive.order_by(is_ticked, "parent__name", "name", "pk")
         parents = alive.exclude(kind=DepartmentKind.SECTION).order_by("kind", "name", "pk")
@@ -131,7 +131,7 @@ class ReorganizeForm(WardForm):
         return found
 
 
-class HandOverForm(WardForm):
+class HandOverForm(ProjectForm):
     """異動: who moves on which day, who follows, and the new charge."""
 
     user = forms.ModelChoiceField(label="異動者", queryset=_PEOPLE, empty_label="選択してください")
@@ -165,7 +165,7 @@ class HandOverForm(WardForm):
         return {**self.cleaned_data, "new_role": Role(role) if role else None}
 
 
-class StandInForm(WardForm):
+class StandInForm(ProjectForm):
     """代理: which head is absent, who acts, from when to when."""
 
     charge = forms.ModelChoiceField(

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from django.db import connection
 from django.db.models import Model, QuerySet
 
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
 
@@ -28,7 +28,7 @@ def lock_parents(row: Model) -> None:
         lock_rows(row.parents_to_lock())
 
 
-def locked[Row: Model](row: Row, actor: Actor, action: str, related: Sequence[str] = ()) -> Row:
+def lock_and_authorize[Row: Model](row: Row, actor: Actor, action: str, related: Sequence[str] = ()) -> Row:
     """`row` as it is stored now, locked until the transaction ends. Raises NotPermitted.
 
     The `related` rows are read with it, and not locked.

@@ -8,7 +8,7 @@ from django.shortcuts import render
 
 from nerima_core.common import municipality
 from nerima_core.common.middleware import Middleware
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.permissions import PUBLIC_PAGES
 
 
@@ -33,9 +33,9 @@ class PermissionTableMiddleware(Middleware):
         # A route that serves several modules has the code of a master or a record kind in its URL.
         names = [action, *(str(getattr(value, "code", value)) for value in kwargs.values())]
         names += getattr(getattr(view, "model_admin", None), "module_names", ())
-        if modules.is_on(*names):
+        if features.is_on(*names):
             return None
-        return render(request, "organization/module_off.html", {"modules": modules.owners(names)}, status=403)
+        return render(request, "organization/module_off.html", {"modules": features.owners(names)}, status=403)
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> None:
         """A refusal that a view let through is 403 with the message of the table."""

@@ -5,9 +5,9 @@ from typing import Any
 
 from nerima_core.common import municipality
 from nerima_core.common.municipality import Municipality
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.organization.models import Department, OrganHead, Ward
-from nerima_core.organization.renaming import with_name
+from nerima_core.organization.municipality_changes import with_name
 
 
 def read() -> Municipality:
@@ -27,7 +27,7 @@ def organ_name(department: Department | None = None) -> str:
     return ours.qualified(_title(department.lineage[-1]) if department else ours.head)
 
 
-@read_once
+@request_cached
 def signature(department: Department | None, day: date) -> str:
     """「札幌市長　○○ ○○」: as `organ_name`, with the title and name of who heads it on `day`; one query."""
     ours = municipality.current()

@@ -9,7 +9,7 @@ from django.utils import timezone
 from nerima_core.common import municipality
 from nerima_core.common.wareki import format_date
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import Role, User
 
 SKIPPED = "担当者が1人のため、別の職員の確認を省略"

@@ -13,7 +13,7 @@ from typing import Any, Protocol
 from django.db.models import Model, QuerySet
 from django.utils.safestring import SafeString
 
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.models import Department
 
 
@@ -45,7 +45,7 @@ class Transferring(Protocol):
 
     target: Department
     on: date
-    write: Write
+    write: WriteContext
 
     def change(self, row: Any, **values: Any) -> None:
         """Write `values`, by the names of their columns."""

@@ -10,17 +10,17 @@ from nerima_core.common import write_lock
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import reassignment, rules
 from nerima_core.organization.administrators import keeping_an_administrator
 from nerima_core.organization.errors import NamedTwice, NameTaken
 from nerima_core.organization.models import ChangeKind, Department, OrganizationChange
 from nerima_core.organization.models.changes import SPLIT_WAITS
-from nerima_core.organization.moves import undo_log
+from nerima_core.organization.municipality_changes import with_name
 from nerima_core.organization.reassignment import Share, Way
-from nerima_core.organization.renaming import with_name
 from nerima_core.organization.services import succeed
 from nerima_core.organization.signals import work_moved
+from nerima_core.organization.staff_moves import undo_log
 
 ACTION = "reorganize"
 
@@ -73,11 +73,11 @@ def reorganize(
     before = list(Department.objects.select_for_update(of=("self",)).filter(pk__in=[one.pk for one in before]))
     check(before, after, on=on)
     change, record = _Change(on, actor, reason), _record(before, after, on)
-    with undo_log.recorded(record, Write(actor, ACTION, reason)):
+    with undo_log.recorded(record, WriteContext(actor, ACTION, reason)):
         created = [_create(one, before[0].kind, change) if isinstance(one, NewDepartment) else one for one in after]
         _succeed(before, created, change)
         _reassign(change, choices or {})
-    work_moved.send(None, write=Write(actor, ACTION, reason), entered_at=undo_log.entered_at(record))
+    work_moved.send(None, write=WriteContext(actor, ACTION, reason), entered_at=undo_log.entered_at(record))
     return created
 
 

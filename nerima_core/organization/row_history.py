@@ -20,7 +20,7 @@ COUNCIL_STEPS = [
 ]
 
 
-def readable_entries(user: User, row: Model) -> list[changes.Entry]:
+def readable_entries(user: User, row: Model) -> list[changes.HistoryEntry]:
     """Return the row's history. For those who do not read all filings, that of an entry begins at its acceptance."""
     entries = changes.entries([row])
     version = row if isinstance(row, VersionModel) else getattr(row, "version", None)

@@ -15,8 +15,8 @@ from django.utils import timezone
 
 from nerima_core.common.municipality import localize
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Actor, SystemActor
-from nerima_core.organization import modules
+from nerima_core.history.write_context import SYSTEM, Actor, SystemActor
+from nerima_core.organization import features
 from nerima_core.organization.charge_holders import SECTION_STAFF, staffed, unstaffed
 from nerima_core.organization.models.departments import Department
 from nerima_core.organization.models.users import Assignment, Role, User
@@ -80,7 +80,7 @@ def charges(actor: Actor, action: str) -> list[Assignment]:
 
 def may(actor: Actor, action: str) -> bool:
     """Whether `actor` has `action` at all, on some row or page, and its module is on. A misspelt one is a KeyError."""
-    return is_granted(actor, action) and (isinstance(actor, SystemActor) or modules.is_on(action))
+    return is_granted(actor, action) and (isinstance(actor, SystemActor) or features.is_on(action))
 
 
 def is_granted(actor: Actor, action: str) -> bool:

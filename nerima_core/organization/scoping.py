@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from django.db.models import Q
 
 if TYPE_CHECKING:
-    from nerima_core.history.writing import Actor
+    from nerima_core.history.write_context import Actor
 
 
 class DepartmentScoped:

@@ -7,8 +7,8 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
-from nerima_core.organization import modules, municipality, renaming, rules
+from nerima_core.history.write_context import Actor
+from nerima_core.organization import features, municipality, municipality_changes, rules
 from nerima_core.organization.models import Assignment, Department, DepartmentKind, Role, Succession, User, Ward
 from nerima_core.organization.models.departments import HEAD_ORGAN
 
@@ -23,24 +23,24 @@ def name_ward(name: str, *, actor: Actor, words: Mapping[str, object] | None = N
 
 @transaction.atomic
 def save_ward(ward: Ward, *, actor: Actor, reason: str = "") -> Ward:
-    """自治体の設定. What is named after the municipality follows (`renaming`). Raises ValidationError."""
+    """自治体の設定. What is named after the municipality follows (`municipality_changes`). Raises ValidationError."""
     rules.require_action(actor, "edit_organization")
     ward.full_clean()
     before = municipality.read()
     ward.save_as(actor, action="edit_organization", reason=reason)
-    renaming.follow(before, ward.facts, actor=actor, reason=reason)
+    municipality_changes.follow(before, ward.facts, actor=actor, reason=reason)
     return ward
 
 
 @transaction.atomic
-def choose_modules(*, used: Collection[str], actor: Actor) -> list[modules.Module]:
+def choose_modules(*, used: Collection[str], actor: Actor) -> list[features.Module]:
     """使用する機能: all others are switched off, and returned if they were on. Refuses while one has an open case."""
     rules.require_action(actor, "choose_modules")
-    ward, every = Ward.objects.select_for_update().first(), modules.all_modules()
+    ward, every = Ward.objects.select_for_update().first(), features.all_modules()
     if ward is None:
         raise DomainError("自治体が登録されていません。先に「初期設定」で自治体の名称を登録してください。")
     off = every.keys() - set(used)
-    if lacking := sorted(modules.with_dependants(off) - off, key=list(every).index):
+    if lacking := sorted(features.with_dependants(off) - off, key=list(every).index):
         label, needed = (
             every[lacking[0]].label,
             "」または「".join(every[code].label for code in every[lacking[0]].needs),

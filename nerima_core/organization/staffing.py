@@ -7,13 +7,13 @@ from django.db.models import Q, QuerySet
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_organization
 from nerima_core.organization.models import Assignment, Department, Role, User
-from nerima_core.organization.moves.plans import Line, Plan
-from nerima_core.organization.moves.services import save_plan
-from nerima_core.organization.moves.staff import Staff
+from nerima_core.organization.staff_moves.plans import Plan, StaffMoveLine
+from nerima_core.organization.staff_moves.services import save_plan
+from nerima_core.organization.staff_moves.staff import Staff
 
 
 def ending_charges(user: User, on: date) -> QuerySet[Assignment]:
@@ -32,7 +32,7 @@ def plan_hand_over(
     new_role: Role | None = None,
 ) -> Plan:
     """A table of one row. Roles that the person has been given from the day, as somebody's successor, stay."""
-    line = Line(user, new_department if new_role else None, new_role or "", successor)
+    line = StaffMoveLine(user, new_department if new_role else None, new_role or "", successor)
     return Plan([line], on, actor=actor, keeps_entered=True)
 
 
@@ -60,7 +60,7 @@ def hand_over(
     plan = plan_hand_over(
         user, on=on, actor=actor, successor=successor, new_department=new_department, new_role=new_role
     )
-    save_plan(plan, Write(actor, "hand_over", reason))
+    save_plan(plan, WriteContext(actor, "hand_over", reason))
     return [row for person in reversed(plan.people) for row in person.beginning]
 
 

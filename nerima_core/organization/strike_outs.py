@@ -7,9 +7,9 @@ from django.db import transaction
 from django.db.models import Model
 
 from nerima_core.history.bulk import delete_all_as, save_all_as
-from nerima_core.history.dependants import Relation, Rows, dependants, with_parts
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.related_objects import Relation, Rows, dependants, with_parts
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 _NAMED = 3

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 from django.template.loader import render_to_string
 
 from nerima_core.printing import glyphs, pdf
-from nerima_core.printing.press import PROCESSES, Order, Press
+from nerima_core.printing.render_pool import PROCESSES, Order, Press
 
 if TYPE_CHECKING:
     import pikepdf
@@ -33,7 +33,7 @@ CONTENTS_NUMBERED = """
 
 
 @dataclass(frozen=True)
-class Entry:
+class VolumeEntry:
     """One sheet of the volume: number (may be empty) and name as contents and bookmark say them, place, HTML."""
 
     number: str
@@ -52,7 +52,7 @@ class Entry:
 class Listed:
     """One line of the contents."""
 
-    entry: Entry
+    entry: VolumeEntry
     page: int
 
 
@@ -78,17 +78,17 @@ class Volume:
         self._chunks: list[bytes] = []
         self._pages = 0
 
-    def add(self, entries: Sequence[Entry]) -> None:
+    def add(self, entries: Sequence[VolumeEntry]) -> None:
         """Lay out one chunk of sheets, each from a new page. Their fragments must have passed `output.checked`."""
         if entries:
             self._append(entries, pdf.printed(self._document(entries)))
 
-    def add_each(self, chunks: Iterable[Sequence[Entry]], press: Press) -> Iterator[list[Entry]]:
+    def add_each(self, chunks: Iterable[Sequence[VolumeEntry]], press: Press) -> Iterator[list[VolumeEntry]]:
         """Have many chunks laid out by the processes of `press`, a few ahead of the one that is added.
 
         After each chunk, in the order given: those of its sheets that could not be laid out, most often none.
         """
-        ahead: deque[tuple[Sequence[Entry], Order | None]] = deque()
+        ahead: deque[tuple[Sequence[VolumeEntry], Order | None]] = deque()
         for entries in chunks:
             ahead.append((entries, press.order(self._document(entries)) if entries else None))
             if len(ahead) > AHEAD:
@@ -96,7 +96,7 @@ class Volume:
         while ahead:
             yield self._settle(*ahead.popleft(), press)
 
-    def _settle(self, entries: Sequence[Entry], order: Order | None, press: Press) -> list[Entry]:
+    def _settle(self, entries: Sequence[VolumeEntry], order: Order | None, press: Press) -> list[VolumeEntry]:
         if order is None:
             return []
         if (pages := _result(order)) is not None:
@@ -110,10 +110,10 @@ class Volume:
                 self._append([entry], pages)  # and not together with others: they may fail as a whole alone
         return lost
 
-    def _document(self, entries: Sequence[Entry]) -> str:
+    def _document(self, entries: Sequence[VolumeEntry]) -> str:
         return pdf.document([entry.fragment for entry in entries], self.title)
 
-    def _append(self, entries: Sequence[Entry], chunk: bytes) -> None:
+    def _append(self, entries: Sequence[VolumeEntry], chunk: bytes) -> None:
         import pikepdf
 
         with pikepdf.open(BytesIO(chunk)) as pages, pages.open_outline() as outline:
@@ -130,8 +130,8 @@ class Volume:
         """The PDF: contents, sheets, outline, page labels. Equal sheets give equal bytes. ValueError when empty."""
         import pikepdf
 
-        from nerima_core.printing.gathering import Gatherer
-        from nerima_core.printing.stamping import stamp
+        from nerima_core.printing.stamps import stamp
+        from nerima_core.printing.tagged_pdf_merge import Gatherer
 
         if not self.listed:
             raise ValueError("a volume without sheets")

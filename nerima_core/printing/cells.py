@@ -14,7 +14,7 @@ from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
 
 from nerima_core.common import business_number
-from nerima_core.printing import marks
+from nerima_core.printing import text_diff
 
 LABEL_EM = 11  # width of the label column's text, in characters
 VALUE_EM = 31  # characters of one line of the value column
@@ -58,7 +58,7 @@ class Block(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Row:
+class PrintedRow:
     """One row of the form. `content` depends on `kind`: lines (SafeString each), digits, options or blocks."""
 
     field: str
@@ -126,7 +126,7 @@ class Filler:
 
     def text(self, key: str) -> SafeString:
         """The value of `key`, or its blank from the layout, escaped and with changes marked."""
-        return marks.html(marks.runs(self._plain(self.values, key), self._old(key)))
+        return text_diff.html(text_diff.runs(self._plain(self.values, key), self._old(key)))
 
     def fill(self, phrase: str, *, box: str = "") -> SafeString:
         """Such as 「諮問第{consultation_number}号」: each place filled, and linked to its field unless the box is."""
@@ -144,35 +144,35 @@ class Filler:
             _as_compared(self.values.get(key)) != _as_compared(self.baseline.get(key)) for key in keys
         )
 
-    def text_row(self, key: str) -> Row:
+    def text_row(self, key: str) -> PrintedRow:
         """A row that holds one text."""
         long = line_count(self._plain(self.values, key)) > LONG_LINES
-        return Row(key, self._label(key), "lines", [self.text(key)], long, self.changed(key))
+        return PrintedRow(key, self._label(key), "lines", [self.text(key)], long, self.changed(key))
 
-    def optional_row(self, key: str) -> Row | None:
+    def optional_row(self, key: str) -> PrintedRow | None:
         """A row of text that is printed only while it has a value, or has just lost it."""
         return self.text_row(key) if self.values.get(key) or self.changed(key) else None
 
-    def phrase_row(self, key: str, phrases: Sequence[str], keys: Sequence[str]) -> Row:
+    def phrase_row(self, key: str, phrases: Sequence[str], keys: Sequence[str]) -> PrintedRow:
         """A row of fixed phrases, one per line, in which `keys` are filled."""
         long = sum(line_count(self._plain(self.values, each)) for each in keys) > LONG_LINES
         lines = [self.fill(self.wording["phrases"][name], box=key) for name in phrases]
-        return Row(key, self._label(key), "lines", lines, long, self.changed(*keys))
+        return PrintedRow(key, self._label(key), "lines", lines, long, self.changed(*keys))
 
-    def number_row(self, key: str) -> Row:
+    def number_row(self, key: str) -> PrintedRow:
         """A 業務登録番号, one digit per box; what is not a number is printed as it stands."""
         boxes = number_boxes(self._plain(self.values, key))
         if boxes is None:
             return self.text_row(key)
-        return Row(key, self._label(key), "boxes", boxes, changed=self.changed(key))
+        return PrintedRow(key, self._label(key), "boxes", boxes, changed=self.changed(key))
 
-    def block_row(self, key: str, keys: Sequence[str]) -> Row:
+    def block_row(self, key: str, keys: Sequence[str]) -> PrintedRow:
         """A row with several headed texts."""
         blocks = [Block(each, self.wording["headings"][each], self.text(each)) for each in keys]
         lines = sum(line_count(self._plain(self.values, each)) + 2 for each in keys)
-        return Row(key, self._label(key), "blocks", blocks, lines > LONG_LINES, self.changed(*keys))
+        return PrintedRow(key, self._label(key), "blocks", blocks, lines > LONG_LINES, self.changed(*keys))
 
-    def option_row(self, key: str, places: Sequence[str] = (), *, inline: bool = False) -> Row:
+    def option_row(self, key: str, places: Sequence[str] = (), *, inline: bool = False) -> PrintedRow:
         """A row of boxes to tick; `places` are the fields written inside the options' brackets.
 
         A text in place of the codes is printed as it stands, without any box.
@@ -187,7 +187,7 @@ class Filler:
         ]
         lines = len(options) + sum(line_count(self._plain(self.values, place)) - 1 for place in places)
         changed = self.changed(*places) or any(option.changed for option in options)
-        return Row(key, self._label(key), "options", options, lines > LONG_LINES, changed, inline)
+        return PrintedRow(key, self._label(key), "options", options, lines > LONG_LINES, changed, inline)
 
     def _place(self, key: str) -> str:
         return f'<span data-field="{escape(key)}">{self.text(key)}</span>'

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Literal, NamedTuple
 
-from nerima_core.common.text import SOFT_BREAK, as_seen
+from nerima_core.common.text import SOFT_BREAK, strip_invisible
 
 FAMILIES = ("BIZ UDMincho", "Noto Serif CJK JP")
 NAME_FAMILY, NAME_PACKAGE = "IPAmjMincho", "fonts-ipamj-mincho"  # the 漢字 of 戸籍; papers print without it too
@@ -203,4 +203,4 @@ def _kind(char: str) -> Kind | None:
 def _is_invisible(char: str) -> bool:
     # Cf holds the direction marks too, with which a text could be shown in another order than it is stored.
     is_control = unicodedata.category(char) in {"Cc", "Cf", "Cs", "Zl", "Zp"}
-    return char not in "\t\n\r" and (is_control or not as_seen(f"a{char}")[1:])
+    return char not in "\t\n\r" and (is_control or not strip_invisible(f"a{char}")[1:])

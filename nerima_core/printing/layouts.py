@@ -9,11 +9,11 @@ from django.utils import timezone
 
 from nerima_core.common import municipality
 from nerima_core.common.municipality import Municipality
-from nerima_core.history.writing import Actor
-from nerima_core.printing.merging import edited_paths, merged
+from nerima_core.history.write_context import Actor
+from nerima_core.printing.layout_localization import PLACEHOLDER, TEXTS, reworded, worded
+from nerima_core.printing.layout_merge import edited_paths, merged
+from nerima_core.printing.layout_parts import PRINTED, Path
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.parts import PRINTED, Path
-from nerima_core.printing.rewording import PLACEHOLDER, TEXTS, reworded, worded
 from nerima_core.printing.seeds import read_seeds
 
 __all__ = ["ACTIONS", "SEED", "read_seeds", "reword_layouts", "seed_layouts"]

@@ -11,7 +11,7 @@ from django.db.models import F, Max, Q
 from nerima_core.common.wareki import format_date
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
-from nerima_core.printing.faults import dropped, faults_of, in_words
+from nerima_core.printing.layout_validation import dropped, faults_of, in_words
 from nerima_core.printing.part_names import name_of
 
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from nerima_core.printing import glyphs, imprint, joining, pdf, sheets
+from nerima_core.printing import document_info, glyphs, pdf, pdf_concatenation, sheets
 from nerima_core.printing.errors import MissingGlyphs
 
 # (row, allow_missing) → the PDF of a row that was issued; None for one that is printed as it stands.
@@ -28,11 +28,13 @@ def print_rows(sheet: sheets.Sheet, rows: Iterable[Any], *, today: date, allow_m
     rows = list(rows)
     if sheet.complete is not None and sheet.bound is None:
         sheet.complete(rows, today)
-    with imprint.using(day=today):
+    with document_info.using(day=today):
         if sheet.bound is None and sheet.code not in _ISSUED:
             return _print_fragments(sheet, rows, today, allow_missing)
-        parts = [joining.Part(sheet.label(row), _print_row(sheet, row, today, allow_missing)) for row in rows]
-        return parts[0].pdf if len(parts) == 1 else joining.join(parts, title=sheet.title)
+        parts = [
+            pdf_concatenation.PdfPart(sheet.label(row), _print_row(sheet, row, today, allow_missing)) for row in rows
+        ]
+        return parts[0].pdf if len(parts) == 1 else pdf_concatenation.join(parts, title=sheet.title)
 
 
 def print_anew(sheet: sheets.Sheet, row: Any, today: date, allow_missing: bool) -> bytes:

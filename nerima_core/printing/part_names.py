@@ -9,7 +9,7 @@ from django.conf import settings
 
 from nerima_core.common.municipality import localize
 from nerima_core.printing.catalog import Layout, Sheet
-from nerima_core.printing.parts import PLACE, Path, at, children
+from nerima_core.printing.layout_parts import PLACE, Path, at, children
 
 _QUOTED = 16  # characters of a text that name it
 

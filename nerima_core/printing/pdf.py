@@ -15,7 +15,7 @@ from django.template.loader import render_to_string
 from django.utils.safestring import mark_safe
 
 from nerima_core.common import progress
-from nerima_core.printing import glyphs, imprint, titles
+from nerima_core.printing import document_info, glyphs, title_wrapping
 
 if TYPE_CHECKING:
     from weasyprint.document import Document
@@ -94,7 +94,7 @@ def render(fragments: Sequence[str], *, title: str, pictures: Pictures = None) -
     `fragments` come from sheets.render_fragment, so their texts are escaped already. Equal input gives equal bytes.
     `pictures` are what `attachment:<digest>` in them stands for. Author, day and page numbers: printing.imprint.
     """
-    return printed(document(fragments, title, imprint.current()), pictures)
+    return printed(document(fragments, title, document_info.current()), pictures)
 
 
 def printed(html: str, pictures: Pictures = None) -> bytes:
@@ -116,12 +116,12 @@ def write(html: str, pictures: Pictures = None) -> Printed:
 
 def written(pages: Document) -> bytes:
     """Laid-out pages as a tagged PDF that claims the standards it meets."""
-    from nerima_core.printing import tagging
+    from nerima_core.printing import pdf_tags
 
-    pages.metadata.generator = imprint.PROGRAM
+    pages.metadata.generator = document_info.PROGRAM
     # An identifier has every object written twice. A part needs none, since the whole gets its own.
     is_whole = pages.metadata.created is not None
-    return pages.write_pdf(pdf_variant=VARIANT, pdf_identifier=is_whole, finisher=tagging.finish)
+    return pages.write_pdf(pdf_variant=VARIANT, pdf_identifier=is_whole, finisher=pdf_tags.finish)
 
 
 def lay_out(fragments: Sequence[str], *, title: str, more_css: str = "") -> LaidOut:
@@ -135,10 +135,10 @@ def warm_up() -> None:
     render(['<article class="sheet"><h1 class="sheet-title">様式</h1></article>'], title="様式")
 
 
-def document(fragments: Sequence[str], title: str, about: imprint.Imprint | None = None) -> str:
+def document(fragments: Sequence[str], title: str, about: document_info.Imprint | None = None) -> str:
     """The whole HTML of finished fragments, each of which starts on a new page; without `about` a part of a PDF."""
     # U+FF5E may start a line in Pango, U+301C may not; they look alike, and only this copy for the paper changes.
-    html = titles.held_together(glyphs.without_invisible("\n".join(fragments)).replace("～", "〜"))
+    html = title_wrapping.held_together(glyphs.without_invisible("\n".join(fragments)).replace("～", "〜"))
     body = mark_safe(glyphs.with_variant_fonts(html))  # noqa: S308
     return render_to_string("printing/document.html", {"title": title, "about": about, "body": body})
 

@@ -8,12 +8,12 @@ from typing import Any
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.text import SOFT_BREAK
-from nerima_core.printing import as_issued, glyphs, in_use
+from nerima_core.printing import glyphs, issued_layouts, request_layouts
 from nerima_core.printing.catalog import Context, Issued, Layout, Sheet, Values, all_sheets, for_layout, get, register
 from nerima_core.printing.errors import NoLayout
-from nerima_core.printing.faults import WORDING_ERRORS
+from nerima_core.printing.layout_validation import WORDING_ERRORS
 from nerima_core.printing.models import SheetLayout
 
 __all__ = [
@@ -40,12 +40,12 @@ def render_fragment(
     Raises BrokenLayout for a stored wording that cannot be filled.
     """
     if isinstance(layout, SheetLayout):
-        in_use.note_read(layout)
+        request_layouts.note_read(layout)
     mapping = layout if isinstance(layout, Mapping) else layout.as_mapping()
     try:
         html = render_to_string(sheet.template, sheet.context(values, mapping, baseline) | {"standing": standing})
     except WORDING_ERRORS as error:
-        if refusal := in_use.refusal_of(mapping):
+        if refusal := request_layouts.refusal_of(mapping):
             raise refusal from error
         raise
     return SafeString(glyphs.with_line_breaks(html)) if SOFT_BREAK.search(html) else html
@@ -57,8 +57,8 @@ class Layouts:
     def __init__(self, sheet: Sheet) -> None:
         self._sheet = sheet
         self._all = list(SheetLayout.objects.filter(code=sheet.code))
-        self._moments = cache(as_issued.moments)
-        self._past = cache(as_issued.Past)
+        self._moments = cache(issued_layouts.moments)
+        self._past = cache(issued_layouts.Past)
 
     def of(self, row: Any, *, today: date) -> SheetLayout:
         """As `layout_for`, without a statement for each row."""
@@ -84,15 +84,15 @@ def layout_for(sheet: Sheet, row: Any, *, today: date) -> SheetLayout:
     layout = layout_on(code, day)
     if layout is None:
         raise NoLayout(sheet.title, day)
-    in_use.note_read(layout)
+    request_layouts.note_read(layout)
     if layout.revised_at and sheet.issued and (key := sheet.issued.key(row)):
-        moment = as_issued.moments(sheet.issued, [key]).get(key)
+        moment = issued_layouts.moments(sheet.issued, [key]).get(key)
         if moment and moment < layout.revised_at:
-            return as_issued.Past(code).layout(day, moment) or layout
+            return issued_layouts.Past(code).layout(day, moment) or layout
     return layout
 
 
-@read_once
+@request_cached
 def layout_on(code: str, day: date) -> SheetLayout | None:
     """As it is stored now."""
     layout: SheetLayout | None = SheetLayout.objects.as_of(day).filter(code=code).order_by("valid_from").last()

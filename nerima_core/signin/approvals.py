@@ -3,9 +3,9 @@
 from django.db import transaction
 
 from nerima_core.history.errors import DomainError
-from nerima_core.organization import access_changes, first_passwords
+from nerima_core.organization import access_changes, initial_passwords
 from nerima_core.organization.administrators import keeping_an_administrator
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, Assignment, User
 from nerima_core.signin.methods import apply_local
 from nerima_core.signin.services import remove_factors
@@ -14,12 +14,12 @@ from nerima_core.signin.services import remove_factors
 @transaction.atomic
 def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
     """権限の変更の承認: it takes effect. Raises NotPermitted, DomainError, ValidationError."""
-    change = locked(change, actor, "approve_access_change")
+    change = lock_and_authorize(change, actor, "approve_access_change")
     if change.actor == actor:
         raise DomainError("自分の申請は承認できません。他の管理者に依頼してください。")
     reason = f"{change.reason}（{change.actor_label}の申請を承認）"
     if change.batch:
-        return first_passwords.decide_batch(change, approves=True, actor=actor, reason=reason)
+        return initial_passwords.decide_batch(change, approves=True, actor=actor, reason=reason)
     if change.kind == AccessChangeKind.ROLE:
         _assign(change, actor, reason)
     elif change.kind == AccessChangeKind.PASSWORD:
@@ -34,9 +34,9 @@ def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
 @transaction.atomic
 def reject_access_change(change: AccessChange, *, actor: User) -> AccessChange:
     """権限の変更の却下; who asked may withdraw the request this way. Raises NotPermitted."""
-    change = locked(change, actor, "reject_access_change")
+    change = lock_and_authorize(change, actor, "reject_access_change")
     if change.batch:
-        return first_passwords.decide_batch(change, approves=False, actor=actor)
+        return initial_passwords.decide_batch(change, approves=False, actor=actor)
     return _close(change, AccessChangeStatus.REJECTED, actor, "reject_access_change")
 
 

@@ -12,7 +12,7 @@ from django import forms
 from django.conf import settings
 from django.http import QueryDict
 
-from nerima_core.common.forms import WardForm, WardFormMixin
+from nerima_core.common.forms import ProjectForm, WardFormMixin
 from nerima_core.organization.forms import LoginForm
 from nerima_core.organization.models import SignInMethod, User
 from nerima_core.signin import names
@@ -82,7 +82,7 @@ class PasswordAgainForm(WardFormMixin, BaseReauthenticateForm):
     password = forms.CharField(label="パスワード", widget=forms.PasswordInput({"autocomplete": "current-password"}))
 
 
-class RestoreForm(WardForm):
+class RestoreForm(ProjectForm):
     """ログインの回復: the reason, whether the second factor is lost, and who checks the password."""
 
     forget_factors = forms.BooleanField(

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from django.http import HttpRequest
 
-from nerima_core.common.sent_texts import is_secret
+from nerima_core.common.submitted_input import is_secret
 from nerima_core.history import casekeys
 from nerima_core.signin import visits
 

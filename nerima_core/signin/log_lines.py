@@ -2,7 +2,7 @@
 
 import logging
 
-from nerima_core.history.writing import current_request_id
+from nerima_core.history.write_context import current_request_id
 
 
 class WhoAsked(logging.Filter):

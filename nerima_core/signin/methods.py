@@ -7,7 +7,7 @@ from django.db import transaction
 
 from nerima_core.history.bulk import save_all_as
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization import access_changes, rules
 from nerima_core.organization.administrators import keeping_an_administrator
 from nerima_core.organization.models import AccessChange, AccessChangeKind, DirectoryState, SignInMethod, User

@@ -9,11 +9,11 @@ from django.http import HttpRequest
 from django.utils import timezone
 
 from nerima_core.history import casekeys
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import access_changes, rules
 from nerima_core.organization.models import AccessChange, AccessChangeKind, User
 from nerima_core.organization.roles import Post, Role
-from nerima_core.signin import row_buffers
+from nerima_core.signin import form_buffers
 from nerima_core.signin.models import SecondFactorRule, Session, SharedNote
 from nerima_core.signin.sessions import SessionStore, row_key
 
@@ -90,6 +90,6 @@ def tidy(now: datetime) -> None:
     """片付け: sessions, notes and buffers that are over, and what was noted of signing in more than a year ago."""
     SessionStore.clear_expired()
     SharedNote.objects.filter(ends_at__lte=now).delete()
-    row_buffers.expired(now).delete()
+    form_buffers.expired(now).delete()
     AxesProxyHandler.reset_logs(age_days=KEEP_LOGS)
     AxesProxyHandler.reset_failure_logs(age_days=KEEP_LOGS)

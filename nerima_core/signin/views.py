@@ -17,7 +17,7 @@ from django.views.decorators.cache import cache_control, never_cache
 
 from nerima_core.common import municipality
 from nerima_core.common.templatetags.ui import moment_text
-from nerima_core.common.views import answer_form, go_to
+from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.organization.errors import LastAdministrator
 from nerima_core.organization.forms import LoginForm, PasswordForm
 from nerima_core.organization.models import User
@@ -75,7 +75,7 @@ def continue_form(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         keeping.discard(request)
         messages.info(request, "未送信の入力を破棄しました。")
-        return go_to(request, "home")
+        return htmx_redirect(request, "home")
     return render(request, "signin/continue_form.html", {"kept": keeping.kept(request)})
 
 
@@ -119,7 +119,7 @@ def end_sessions(request: HttpRequest) -> HttpResponse:
         return sign_in_settings(request)
     count = services.end_other_sessions(request)
     messages.success(request, f"他の端末{count}台からログアウトしました。" if count else "他の端末はありません。")
-    return go_to(request, "mfa_index")
+    return htmx_redirect(request, "mfa_index")
 
 
 def restore_sign_in(request: HttpRequest, pk: int) -> HttpResponse:
@@ -132,7 +132,7 @@ def restore_sign_in(request: HttpRequest, pk: int) -> HttpResponse:
         except LastAdministrator as refusal:
             form.add_error("hand_to_directory", str(refusal))
     context = {"form": form, "person": user, "directory_note": presenting.directory_note(user)}
-    return answer_form(request, "signin/restore.html", context, invalid=form.is_bound)
+    return render_form(request, "signin/restore.html", context, invalid=form.is_bound)
 
 
 def _restore(request: HttpRequest, user: User, chosen: dict[str, Any]) -> HttpResponse:
@@ -148,4 +148,4 @@ def _restore(request: HttpRequest, user: User, chosen: dict[str, Any]) -> HttpRe
     else:
         user.refresh_from_db()
         messages.success(request, f"{user.name}さんのログインの停止を解除しました。{presenting.way_in(user)}")
-    return go_to(request, "people_list")
+    return htmx_redirect(request, "people_list")

@@ -12,8 +12,8 @@ from django.utils import timezone
 from nerima_core.common.limits import holds_overlong_text
 from nerima_core.common.paging import ListPage
 from nerima_core.common.progress import OutOfTime
-from nerima_core.common.text import row_number
-from nerima_core.common.views import as_of, go_to, url_with
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect, query_string_with, requested_date
 from nerima_core.exchange import batches
 from nerima_core.exchange.batches import AT_ONCE, GETA, LEAVE, Batch
 from nerima_core.exchange.slow_requests import time_limit
@@ -40,7 +40,7 @@ class BatchListView(ListView):
 
     def get_frame(self, page: ListPage) -> dict[str, Any]:
         """With the bar that prints the chosen rows."""
-        url = f"{self.get_print_url()}{url_with(self.request.GET)}".removesuffix("?")
+        url = f"{self.get_print_url()}{query_string_with(self.request.GET)}".removesuffix("?")
         return super().get_frame(page) | {"batch": {"url": url, "total": page.total}}
 
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
@@ -55,11 +55,11 @@ def print_rows(request: HttpRequest, batch: Batch, pks: list[int], *, back: str)
     """The PDF of these rows, its job, or a question whose form repeats the request."""
     if not pks:
         messages.warning(request, "印刷する票を選択してください。")
-        return go_to(request, back)
+        return htmx_redirect(request, back)
     missing = request.POST.get("missing", "")
     if len(pks) > AT_ONCE:
         return print_as_job(request, batch, pks, back=back)
-    today, day = timezone.localdate(), as_of(request).day
+    today, day = timezone.localdate(), requested_date(request).day
     found = {row.pk: row for row in batch.rows(request.user, pks)}
     if any(map(holds_overlong_text, found.values())):
         return print_as_job(request, batch, pks, back=back)
@@ -73,7 +73,7 @@ def print_rows(request: HttpRequest, batch: Batch, pks: list[int], *, back: str)
             pdf = batches.print_at_once(batch, prepared, missing=missing or GETA, today=today)
     except OutOfTime:
         job = batches.start(batch, pks, missing=missing or GETA, owner=request.user, today=today, as_of=day)
-        return go_to(request, "view_job", pk=job.pk)
+        return htmx_redirect(request, "view_job", pk=job.pk)
     response = HttpResponse(pdf, content_type="application/pdf")
     response.headers["Content-Disposition"] = f'inline; filename="{batch.sheet}-{len(found)}.pdf"'
     return response
@@ -84,9 +84,9 @@ def print_as_job(request: HttpRequest, batch: Batch, pks: list[int], *, back: st
     missing = request.POST.get("missing", "")
     if missing not in {GETA, LEAVE}:
         return _ask(request, batch, pks, back, {"problems": [], "absent": 0, "in_background": True}, status=200)
-    today, day = timezone.localdate(), as_of(request).day
+    today, day = timezone.localdate(), requested_date(request).day
     job = batches.start(batch, pks, missing=missing, owner=request.user, today=today, as_of=day)
-    return go_to(request, "view_job", pk=job.pk)
+    return htmx_redirect(request, "view_job", pk=job.pk)
 
 
 def _ask(
@@ -104,6 +104,6 @@ def _chosen(request: HttpRequest, rows: QuerySet) -> list[int]:
     posted = request.POST
     if posted.get("all") != "1":
         names = ("row", "shown") if posted.get("page") == "1" else ("row",)
-        ticked = {row_number(text) for name in names for text in posted.getlist(name)} - {None}
+        ticked = {parse_pk(text) for name in names for text in posted.getlist(name)} - {None}
         rows = rows.filter(pk__in=ticked)
     return list(rows.values_list("pk", flat=True))

@@ -13,9 +13,9 @@ from django.forms.utils import flatatt
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
-from nerima_core.common import exporting
+from nerima_core.common import list_exports
 from nerima_core.common.countdown import Countdown
-from nerima_core.common.tables.figures import FigureText
+from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_core.common.templatetags.ui import due, icon, moment_text, state_chip
 from nerima_core.common.templatetags.wording import grouped, wareki_dense
 from nerima_core.common.wareki import PartialDate
@@ -26,7 +26,7 @@ ASCENDING = {"aria-sort": "ascending"}
 _SORT_ICONS = {"": "sort", "ascending": "asc", "descending": "desc"}
 
 
-class Kind(Enum):
+class ColumnKind(Enum):
     """How a column is filtered and counted."""
 
     TEXT = auto()  # by words
@@ -80,7 +80,7 @@ class Column:
     export_label: str = ""
     export_value: Getter | None = None
     expression: Any = None
-    kind: Kind | None = None
+    kind: ColumnKind | None = None
     choices: Mapping[Any, Any] = field(default_factory=dict)
     plain: Getter | None = None
     order: Any = None
@@ -109,13 +109,13 @@ class Column:
         """The cell as text."""
         return _as_text(_read(self.value, row))
 
-    def for_export(self) -> exporting.Column:
+    def for_export(self) -> list_exports.Column:
         """The same column in a file."""
-        return exporting.Column(self.label, self._exported, self.is_main, self.export_label)
+        return list_exports.Column(self.label, self._exported, self.is_main, self.export_label)
 
     def _exported(self, row: object) -> str:
         value = _read(self.export_value or self.value, row)
-        if type(value) is int or self.kind is Kind.NUMBER or self.css == NUMBER:
+        if type(value) is int or self.kind is ColumnKind.NUMBER or self.css == NUMBER:
             return FigureText(_as_text(value))
         return _as_text(value)
 
@@ -146,9 +146,9 @@ class Column:
         return f' class="{self.css}"' if self.css else ""
 
 
-def extra_column(label: str, expression: Any, kind: Kind | None = None, **options: Any) -> Column:
+def extra_column(label: str, expression: Any, kind: ColumnKind | None = None, **options: Any) -> Column:
     """A fact that the list is asked about, but shows only on request. Its cell is read by its expression."""
-    css = {Kind.DATE: DATE, Kind.YEAR: "nowrap", Kind.NUMBER: NUMBER}.get(kind or Kind.TEXT, "")
+    css = {ColumnKind.DATE: DATE, ColumnKind.YEAR: "nowrap", ColumnKind.NUMBER: NUMBER}.get(kind or ColumnKind.TEXT, "")
     return Column(label, "", css, expression=expression, kind=kind, is_extra=True, **options)
 
 
@@ -161,7 +161,7 @@ def field_columns(model: Any, *names: str, group: str = "基本") -> list[Column
 
 def state_column(label: str = "状態", css: str = "", **options: Any) -> Column:
     """The row's `shown_state`, as a chip."""
-    return Column(label, "shown_state.label", css, html=_state, kind=Kind.CHOICE, **options)
+    return Column(label, "shown_state.label", css, html=_state, kind=ColumnKind.CHOICE, **options)
 
 
 def words_column(label: str, words: Callable[[Any], list[str]], **options: Any) -> Column:
@@ -191,7 +191,7 @@ def days_left_column(
     def days(row: Any) -> int | None:
         return (day - today).days if (day := deadline(row)) else None
 
-    return Column(label, text, "nowrap", html=html, kind=Kind.NUMBER, plain=days, **options)
+    return Column(label, text, "nowrap", html=html, kind=ColumnKind.NUMBER, plain=days, **options)
 
 
 def _state(row: Any) -> SafeString:

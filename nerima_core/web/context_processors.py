@@ -8,10 +8,10 @@ from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.functional import SimpleLazyObject
 
-from nerima_core.organization import modules, rules, saved_lists
+from nerima_core.organization import features, rules, saved_lists
 from nerima_core.organization.permissions import PUBLISHED
 from nerima_core.web import menu_counts
-from nerima_core.web.navigation import Place, place_of, rendered_menu
+from nerima_core.web.navigation import MenuPosition, place_of, rendered_menu
 
 
 @dataclass(frozen=True)
@@ -29,7 +29,7 @@ class Shell:
 
     today: date
     who: Who
-    place: Place
+    place: MenuPosition
     nav: str = ""
     may_search: bool = False
     is_read_only: bool = False
@@ -57,7 +57,7 @@ def _shell(request: HttpRequest) -> Shell:
     may_search = rules.may(request.user, "search")
     roles = frozenset(request.user.roles_today)
     route = request.resolver_match.url_name or "" if request.resolver_match else ""
-    off, count = modules.codes_off(), menu_counts.known(request)
+    off, count = features.codes_off(), menu_counts.known(request)
     place = place_of(route, roles, off)
     nav = rendered_menu(roles, off, place.current, count)
     return Shell(timezone.localdate(), who, place, nav, may_search, connection.is_read_only)

@@ -17,7 +17,7 @@ from typing import Any
 from django.db.models import Count, Q, QuerySet
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.common.wareki import FIRST_DAY, format_date
 
 KEY = "[0-9]{1,18}"
@@ -136,7 +136,7 @@ class LinkFilter(Filter):
 
     def clean(self, text: str, view: Any) -> Any:
         """The row."""
-        key = row_number(text) if self.key == "pk" else text
+        key = parse_pk(text) if self.key == "pk" else text
         return None if key is None or self.queryset is None else self.queryset.filter(**{self.key: key}).first()
 
 

@@ -11,27 +11,27 @@ from django.forms.boundfield import BoundField
 from django.urls import reverse_lazy
 
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.forms import WardForm
-from nerima_core.common.tables.characters import lost_in_cp932
+from nerima_core.common.forms import ProjectForm
+from nerima_core.common.tables.cp932 import lost_in_cp932
 from nerima_core.common.validators import reason_text
 
 ECHO = {"data-date-echo": reverse_lazy("date_echo"), "class": "w-date"}
 
 
-def area(rows: int) -> forms.Textarea:
+def textarea_widget(rows: int) -> forms.Textarea:
     """A box for several lines."""
     return forms.Textarea(attrs={"rows": rows, "class": "in-t"})
 
 
-def day_box(label: str, **options: Any) -> WholeDateField:
+def date_field(label: str, **options: Any) -> WholeDateField:
     """A day, with what was understood beside it."""
     return WholeDateField(label=label, widget=forms.TextInput(attrs=ECHO), **options)
 
 
-def text_box(label: str, rows: int = 3, **options: Any) -> forms.CharField:
+def textarea_field(label: str, rows: int = 3, **options: Any) -> forms.CharField:
     """A text of several lines, no longer than a reason unless `validators` are given."""
     options.setdefault("validators", [reason_text])
-    return forms.CharField(label=label, widget=area(rows), **options)
+    return forms.CharField(label=label, widget=textarea_widget(rows), **options)
 
 
 def field_of(column: models.Field, rows: int = 4, **options: Any) -> forms.Field | None:
@@ -39,13 +39,13 @@ def field_of(column: models.Field, rows: int = 4, **options: Any) -> forms.Field
     if isinstance(column, models.DateField):
         options |= {"form_class": WholeDateField, "widget": forms.TextInput(attrs=ECHO)}
     elif isinstance(column, models.TextField):
-        options.setdefault("widget", area(rows))
+        options.setdefault("widget", textarea_widget(rows))
     elif isinstance(column, models.IntegerField) and not column.choices:
         options.setdefault("widget", forms.TextInput(attrs={"inputmode": "numeric", "class": "w-date"}))
     return column.formfield(**options)
 
 
-class StepForm(WardForm):
+class StepForm(ProjectForm):
     """A form for one service; by itself that of a step which asks nothing."""
 
     VALUES: Sequence[str] = ()  # the fields that the service takes together, as `values`
@@ -60,8 +60,8 @@ class StepForm(WardForm):
 class MoveDueForm(StepForm):
     """回答期限の変更, also when what was closed goes on."""
 
-    due_on = day_box("新しい回答期限")
-    reason = text_box("理由")
+    due_on = date_field("新しい回答期限")
+    reason = textarea_field("理由")
 
 
 @dataclass(frozen=True)
@@ -73,7 +73,7 @@ class Section:
     is_open: bool
 
 
-class CaseForm(StepForm):
+class TwoColumnForm(StepForm):
     """A form in two columns, with sections that fold away and a note on characters that CP932 lacks."""
 
     # Heading and boxes of what is folded away; the other boxes stand above.
@@ -103,13 +103,13 @@ class CaseForm(StepForm):
         return found
 
 
-class ReasonForm(CaseForm):
+class ReasonForm(TwoColumnForm):
     """理由を書く操作."""
 
-    reason = text_box("理由")
+    reason = textarea_field("理由")
 
 
-class RowForm(StepForm):
+class OptimisticLockForm(StepForm):
     """A form about a row that somebody else may save meanwhile."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -121,5 +121,5 @@ class RowForm(StepForm):
         return {name: getattr(row, name) for name in cls.base_fields if name in columns}
 
 
-class LockedForm(RowForm, CaseForm):
+class TwoColumnLockForm(OptimisticLockForm, TwoColumnForm):
     """The same in the layout of a case's forms."""

@@ -20,7 +20,7 @@ from django.utils import timezone
 from nerima_core.common.forms import WardFormMixin
 from nerima_core.common.municipality import localize
 from nerima_core.common.text import name_key
-from nerima_core.signin import row_buffers
+from nerima_core.signin import form_buffers
 
 CHIPS = {"class": "chips"}
 
@@ -199,16 +199,16 @@ def keep_unread(request: HttpRequest, url: str, unread: Mapping[str, object], fa
     """Keep for the page at `url` what its sheet cannot hold, by field. `faulty`: the labels of those to be mended."""
     user_id = cast(int, request.user.pk)
     if unread:
-        row_buffers.keep(row_buffers.Kind.REVIEW, user_id, url, unread, at=timezone.now())
+        form_buffers.keep(form_buffers.BufferKind.REVIEW, user_id, url, unread, at=timezone.now())
     else:
-        row_buffers.forget(row_buffers.Kind.REVIEW, [user_id], url)
+        form_buffers.forget(form_buffers.BufferKind.REVIEW, [user_id], url)
     if labels := "、".join(faulty):
         messages.warning(request, f"「{labels}」は、修正が必要なため、一時保存にとどめました。再開すると表示します。")
 
 
 def unread_on(request: HttpRequest, *urls: str) -> dict[str, dict[str, Any]]:
     """Return what `keep_unread` has kept, by the URL of its page."""
-    buffers = row_buffers.find(row_buffers.Kind.REVIEW, [cast(int, request.user.pk)], urls)
+    buffers = form_buffers.find(form_buffers.BufferKind.REVIEW, [cast(int, request.user.pk)], urls)
     return {buffer.name: buffer.fields for buffer in buffers}
 
 

@@ -2,8 +2,8 @@
 
 from django.db.models import Model
 
-from nerima_core.common.last_days import STORED, last_day, last_day_label
-from nerima_core.web.columns import DATE, Column, Kind
+from nerima_core.common.inclusive_end_dates import STORED, last_day, last_day_label
+from nerima_core.web.columns import DATE, Column, ColumnKind
 
 
 def last_day_column(model: type[Model]) -> Column:
@@ -14,7 +14,7 @@ def last_day_column(model: type[Model]) -> Column:
         DATE,
         expression=STORED,
         expression_label=f"{last_day_label(model)}の翌日",
-        kind=Kind.DATE,
+        kind=ColumnKind.DATE,
         export_label=str(model._meta.get_field(STORED).verbose_name),  # type: ignore[union-attr]
         export_value=STORED,
     )

@@ -14,14 +14,14 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views import generic
 
-from nerima_core.common import choosing, exporting
+from nerima_core.common import column_selection, list_exports
 from nerima_core.common.paging import ListPage, page_of
-from nerima_core.common.views import AsOf, as_of
+from nerima_core.common.views import AsOf, requested_date
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import division_of, organ_of
 from nerima_core.web.base import PageMixin
-from nerima_core.web.columns import Column, Kind, extra_column
+from nerima_core.web.columns import Column, ColumnKind, extra_column
 from nerima_core.web.facets import panels
 from nerima_core.web.facets.definitions import department_in
 from nerima_core.web.facets.former_names import with_present_names
@@ -80,10 +80,10 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         rows, errors = self.listed, list(self.query.errors.values())
         if panels.APPLY in request.GET and not errors:  # the form sends hundreds of empty fields
             return HttpResponseRedirect(request.path + panels.url(self.query))
-        if self.exportable and exporting.asks_json(request):
+        if self.exportable and list_exports.asks_json(request):
             errors += [self.as_of.error] if self.as_of.error else []
-            return exporting.json_refusal(errors) if errors else self.export(rows)
-        if self.exportable and exporting.asked(request) and not errors:
+            return list_exports.json_refusal(errors) if errors else self.export(rows)
+        if self.exportable and list_exports.asked(request) and not errors:
             return self.export(rows)
         page = self.paginate(rows)
         columns = self.query.with_cells(page.rows)
@@ -138,7 +138,9 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         path = self.department or next(filter(None, (department_in(rows.model, value) for value in values)), None)
         levels = {"部": division_of, "実施機関": organ_of} if path else {}
         taken = {column.label for column in columns}
-        return [extra_column(name, partial(of, path), Kind.CHOICE) for name, of in levels.items() if name not in taken]
+        return [
+            extra_column(name, partial(of, path), ColumnKind.CHOICE) for name, of in levels.items() if name not in taken
+        ]
 
     def with_details(self, rows: Any) -> Any:
         """With what the columns read, where `paginate` adds that to the rows of a page alone."""
@@ -165,7 +167,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     @cached_property
     def as_of(self) -> AsOf:
         """基準日, as typed and as understood."""
-        return as_of(self.request)
+        return requested_date(self.request)
 
     @property
     def day(self) -> date:
@@ -220,10 +222,13 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         }
         if not self.exportable:
             return frame
-        offer, extra = exporting.offer(self.request, [one.for_export() for one in self.query.shown]), self.query.columns
+        offer, extra = (
+            list_exports.offer(self.request, [one.for_export() for one in self.query.shown]),
+            self.query.columns,
+        )
         more = [(one.name, one.label) for one in extra if one.is_extra]
         sets = [
-            (label, panels.url(self.query, [choosing.NAME], [(choosing.NAME, name) for name in names]))
+            (label, panels.url(self.query, [column_selection.NAME], [(column_selection.NAME, name) for name in names]))
             for label, names in self.get_column_sets().items()
             if names
         ]
@@ -323,8 +328,8 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         rows = self.with_details(rows)
         each = rows.iterator(_EXPORT_CHUNK) if isinstance(rows, QuerySet) else rows
         columns = [column.for_export() for column in self.query.with_cells()]
-        export = exporting.of(self.get_export_title(), columns, self.present(each), self.day)
-        return exporting.answer(self.request, replace(export, conditions=self.get_conditions), rows)
+        export = list_exports.of(self.get_export_title(), columns, self.present(each), self.day)
+        return list_exports.answer(self.request, replace(export, conditions=self.get_conditions), rows)
 
     def get_conditions(self) -> list[tuple[str, str]]:
         """What a file says of how its rows were chosen."""

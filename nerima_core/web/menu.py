@@ -24,7 +24,7 @@ class Page:
 
 
 @dataclass(frozen=True)
-class Entry:
+class MenuEntry:
     """A line of the menu. It leads to the first of its `pages` (actions), and lists them while one is open."""
 
     label: str
@@ -129,31 +129,31 @@ TRAIL_LISTS = ("look_list", "trail_check_list", "role_list")
 _CHECKS = ("safeguard_board", "assessed_work_list", "audit_list", "finding_list", "training_list")
 
 MENU = (
-    Entry("ホーム", "ホーム", "home", ("home", "due_calendar")),
-    Entry(
+    MenuEntry("ホーム", "ホーム", "home", ("home", "due_calendar")),
+    MenuEntry(
         "台帳・手続",
         "台帳",
         "docs",
         ("proposal_list", *REGISTERS),
         ("partner_list", "supervision_list", "inspection_list", "misfit_list", "flow_map"),
     ),
-    Entry("開示等請求", "請求", "key", ("request_list", "referral_list", "request_figures", "check_redaction")),
-    Entry("事故・苦情", "事故", "alert", ("incident_list", "spread_list", "spread_answer_list", "complaint_list")),
-    Entry(
+    MenuEntry("開示等請求", "請求", "key", ("request_list", "referral_list", "request_figures", "check_redaction")),
+    MenuEntry("事故・苦情", "事故", "alert", ("incident_list", "spread_list", "spread_answer_list", "complaint_list")),
+    MenuEntry(
         "審議会",
         "審議会",
         "people",
         ("meeting_list", "followup_list", "member_list"),
         ("precedent_list", "criterion_list", "amendment_list"),
     ),
-    Entry(
+    MenuEntry(
         "点検・報告",
         "点検",
         "shield",
         ("change_list", *_CHECKS, "annual_report", "survey_sheet_list"),
         ("survey_list", "site_status", "matter_list", "dispatch_list", "disposal_list", *TRAIL_LISTS),
     ),
-    Entry(
+    MenuEntry(
         "設定",
         "設定",
         "cols",

@@ -13,7 +13,7 @@ _WITH_OWN_BUTTON = {"finding_list"}  # on its parent
 
 
 @dataclass(frozen=True)
-class Place:
+class MenuPosition:
     """`current` is the action that the menu marks; `crumb` and `related` are HTML, of a top-level page only."""
 
     current: str = ""
@@ -22,24 +22,24 @@ class Place:
 
 
 @lru_cache(maxsize=2048)
-def place_of(route: str, roles: frozenset[str], off: frozenset[str] = frozenset()) -> Place:
+def place_of(route: str, roles: frozenset[str], off: frozenset[str] = frozenset()) -> MenuPosition:
     """A page outside the menu marks the line from which it is reached."""
     parents = parents_of(roles, off)
     lists = [page for page in lists_of(route) if page in allowed_pages(roles, off)]
     if not lists:
-        return Place()
+        return MenuPosition()
     way = [lists[0]]
     while way[0] in parents:
         way.insert(0, parents[way[0]])
     if route not in PAGES:
-        return Place(way[0])
+        return MenuPosition(way[0])
     children = [page for page, parent in parents.items() if parent == route and page not in _WITH_OWN_BUTTON]
 
     def rendered(template: str, pages: list[str]) -> str:
         links = [(PAGES[page].label, _url(page, roles)) for page in pages]
         return render_to_string(template, {"links": links, "here": PAGES[route].label}) if links else ""
 
-    return Place(way[0], rendered("ui/_crumbs.html", way[:-1]), rendered("ui/_related_pages.html", children))
+    return MenuPosition(way[0], rendered("ui/_crumbs.html", way[:-1]), rendered("ui/_related_pages.html", children))
 
 
 @lru_cache(maxsize=512)

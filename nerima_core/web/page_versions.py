@@ -15,14 +15,14 @@ from django.http import HttpRequest
 from django.utils.text import Truncator
 
 from nerima_core.history import changes, page_tokens
-from nerima_core.history.dependants import Relation, with_parts
 from nerima_core.history.errors import StalePage
-from nerima_core.history.facts import FactsChanged
+from nerima_core.history.fact_snapshots import FactsChanged
 from nerima_core.history.links import Link
+from nerima_core.history.related_objects import Relation, with_parts
 from nerima_core.history.sealed import STAND_IN, HoldsSealed
 from nerima_core.organization import rules
 from nerima_core.organization.middleware import page_action
-from nerima_core.organization.permissions.shown import SHOWN
+from nerima_core.organization.permissions.version_checked_actions import SHOWN
 from nerima_core.web.routes import Route
 
 IsKnown = Callable[[Any], bool]  # of a row's last history row: whether the user needs no telling of it

@@ -8,15 +8,15 @@ from django.shortcuts import render
 from django.utils import timezone
 
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.municipality import localize
 from nerima_core.history import page_tokens
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import UNCONFIRMED, PaperApproval, PaperApprovalMissing
 from nerima_core.organization.permissions import RULES
-from nerima_core.printing.prose.filling import letters
-from nerima_core.web.editing import ServiceStep
+from nerima_core.printing.prose.placeholders import alphanumerics
 from nerima_core.web.forms import ECHO
+from nerima_core.web.service_views import ServiceStep
 
 
 def confirmation_field() -> forms.BooleanField:
@@ -30,7 +30,7 @@ def show_confirmation(form: forms.BaseForm, day_field: str) -> None:
         form.fields["is_day_confirmed"].widget = forms.CheckboxInput()
 
 
-class PaperApprovalForm(WardForm):
+class PaperApprovalForm(ProjectForm):
     paper_approved_on = WholeDateField(label="決裁日", widget=forms.TextInput(attrs=ECHO))
     is_day_confirmed = confirmation_field()
     paper_approver = forms.CharField(label="決裁者", max_length=100, help_text="職名を入力します。")
@@ -49,7 +49,7 @@ class PaperApprovalForm(WardForm):
         given = self.cleaned_data
         if given.get("paper_approved_on", today := timezone.localdate()) > today:
             self.add_error("paper_approved_on", "決裁日は、本日までの日にしてください。決裁の後に登録します。")
-        if "paper_approver" in given and letters(given["paper_approver"]) in ("", letters(self.user.name)):
+        if "paper_approver" in given and alphanumerics(given["paper_approver"]) in ("", alphanumerics(self.user.name)):
             self.add_error("paper_approver", "決裁者には、自分以外の、決裁した人の職名を入力してください。")
 
 

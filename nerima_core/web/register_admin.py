@@ -13,8 +13,8 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common import exporting
-from nerima_core.common.views import download, url_with
+from nerima_core.common import list_exports
+from nerima_core.common.views import download, query_string_with
 from nerima_core.exchange import registers
 from nerima_core.exchange.batches import AT_ONCE, Batch
 from nerima_core.exchange.exports import whole
@@ -23,7 +23,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.organization.admin_links import Link
 from nerima_core.organization.models import User
-from nerima_core.printing import imprint, joining, output, sheets
+from nerima_core.printing import document_info, output, pdf_concatenation, sheets
 from nerima_core.web.batches import print_rows
 
 
@@ -96,13 +96,17 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
         for row in rows:
             sheet = sheets.get(self.get_sheet_code(row))
             try:
-                parts.append(joining.Part(sheet.label(row), output.print_one(sheet, row, today, allow_missing=False)))
+                parts.append(
+                    pdf_concatenation.PdfPart(
+                        sheet.label(row), output.print_one(sheet, row, today, allow_missing=False)
+                    )
+                )
             except DomainError as refusal:
                 raise DomainError(
                     f"「{row}」：{refusal}　選択から除くか、その行のページから印刷してください。"
                 ) from refusal
-        with imprint.using(day=today):
-            return parts[0].pdf if len(parts) == 1 else joining.join(parts, title=str(self.opts.verbose_name))
+        with document_info.using(day=today):
+            return parts[0].pdf if len(parts) == 1 else pdf_concatenation.join(parts, title=str(self.opts.verbose_name))
 
     def render_change_form(self, request: Any, context: dict[str, Any], *args: Any, **kwargs: Any) -> HttpResponse:
         """With links to the staff pages that print this row."""
@@ -128,12 +132,13 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
 
     def changelist_view(self, request: Any, extra_context: dict[str, Any] | None = None) -> HttpResponse:
         """The list, or with `?export=` what its search and filters leave, as a file."""
-        if exporting.asked(request):
+        if list_exports.asked(request):
             return self._export(request)
         tools = []
         if self.has_export_permission(request):
             tools += [
-                (f"出力：{words}", url_with(request.GET, export=code)) for code, words in exporting.FORMATS.items()
+                (f"出力：{words}", query_string_with(request.GET, export=code))
+                for code, words in list_exports.FORMATS.items()
             ]
         if self.register and may_import(request.user, registers.get(self.register)):
             tools.append(("取込み", reverse("import_register", args=[self.register])))
@@ -150,7 +155,7 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
         except IncorrectLookupParameters:
             return super().changelist_view(listed)
         register, entries = registers.get(self.register), self.get_entries(request.user, rows)
-        export = exporting.Export(
+        export = list_exports.Export(
             register.label, *whole(register.resource, entries), timezone.localdate(), "すべての項目"
         )
-        return exporting.answer(request, export, entries)
+        return list_exports.answer(request, export, entries)

@@ -3,10 +3,10 @@
 from dataclasses import replace
 from functools import cache
 
-from nerima_core.organization.modules import names_off
+from nerima_core.organization.features import names_off
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.roles import Post, Role
-from nerima_core.web.menu import MENU, PAGES, REGISTERS, TRAIL_LISTS, Entry
+from nerima_core.web.menu import MENU, PAGES, REGISTERS, TRAIL_LISTS, MenuEntry
 
 _FILINGS = {"proposal_list", *REGISTERS}
 _CASES = {"request_list", "incident_list", "complaint_list"}
@@ -65,7 +65,7 @@ _UNDER_NOTICES = "job_list"  # お知らせ in the top bar leads to it
 
 
 @cache
-def menu_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[Entry, ...]:
+def menu_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[MenuEntry, ...]:
     """The entries of these roles, each with the pages that they use while the modules `off` are."""
     used = _used_by(roles)
     allowed = allowed_pages(roles, off)

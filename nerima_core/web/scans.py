@@ -8,7 +8,7 @@ from django.urls import reverse
 from nerima_core.files.forms import AttachScanForm, RemoveScanForm
 from nerima_core.files.scanning import Scans
 from nerima_core.organization import rules
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 
 
 class ScanFormView(ServiceFormView):

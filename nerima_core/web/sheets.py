@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.safestring import SafeString
 
 from nerima_core.printing import output, sheets
-from nerima_core.printing.answering import answer_pdf
+from nerima_core.printing.responses import pdf_response
 
 
 def sheet_html(code: str, row: Any) -> SafeString:
@@ -20,4 +20,4 @@ def sheet_html(code: str, row: Any) -> SafeString:
 def sheet_pdf(request: HttpRequest, code: str, row: Any, name: str, *, back: str = "") -> HttpResponse:
     """The file `name`.pdf; characters without a shape are asked about first, on a page that leads `back`."""
     printed = partial(output.print_one, sheets.get(code), row, timezone.localdate())
-    return answer_pdf(request, printed, name=name, record=row, back=back or row.get_absolute_url())
+    return pdf_response(request, printed, name=name, record=row, back=back or row.get_absolute_url())

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from django.utils import timezone
 
 from nerima_core.common.countdown import Countdown
-from nerima_core.web.steps import Step, awaited, current
+from nerima_core.web.steps import Step, blocking_step, current_step
 
 
 @dataclass(frozen=True)
@@ -43,7 +43,7 @@ class StepRow:
 
 def arrange(steps: Sequence[Step]) -> tuple[list[StepRow], list[StepRow]]:
     """Return the finished or unneeded rows, and the open ones."""
-    present = current(steps) or awaited(steps)
+    present = current_step(steps) or blocking_step(steps)
     ordered = sorted(enumerate(steps, start=1), key=lambda entry: (entry[1].is_open, entry[1] is not present))
     finished: list[StepRow] = []
     remaining: list[StepRow] = []

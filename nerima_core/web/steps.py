@@ -9,7 +9,7 @@ from nerima_core.common.countdown import Countdown
 
 
 @dataclass(frozen=True)
-class Link:
+class StepLink:
     """Where to see more of a step, or to supply what it waits for."""
 
     label: str
@@ -31,7 +31,7 @@ class Button:
 
 
 @dataclass(frozen=True)
-class Wait:
+class PendingEvent:
     """A wait for somebody outside. The step's button names the expected event (請求者が来庁した), and opens its form.
 
     heading  for whom: 請求者の来庁を待っています
@@ -43,7 +43,7 @@ class Wait:
     heading: str
     until: date | None = None
     facts: Sequence[tuple[str, str]] = ()
-    events: Sequence[Link] = ()
+    events: Sequence[StepLink] = ()
 
 
 @dataclass(frozen=True)
@@ -66,7 +66,7 @@ class Step:
     unneeded: bool = False
     optional: bool = False
     note: str = ""
-    links: Sequence[Link] = ()
+    links: Sequence[StepLink] = ()
     button: Button | None = None
     due: date | None = None
     is_event: bool = False
@@ -74,7 +74,7 @@ class Step:
     code: str = ""
     paper: Any = None
     count: Callable[[date, date], Countdown] = field(default=Countdown.to, compare=False)
-    wait: Wait | None = None
+    wait: PendingEvent | None = None
     is_urgent: bool = False
 
     @property
@@ -94,11 +94,11 @@ class Step:
         return Countdown((self.due - today).days) if self.is_event else self.count(self.due, today)
 
 
-def current(steps: Iterable[Step]) -> Step | None:
+def current_step(steps: Iterable[Step]) -> Step | None:
     """The step whose button is the page's primary one."""
     return next((step for step in steps if step.is_open and step.button and not step.optional), None)
 
 
-def awaited(steps: Iterable[Step]) -> Step | None:
+def blocking_step(steps: Iterable[Step]) -> Step | None:
     """The first that holds the case up, whoever has to take it."""
     return next((step for step in steps if step.is_open and not step.optional), None)

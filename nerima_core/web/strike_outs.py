@@ -5,11 +5,11 @@ from django.forms import BaseForm
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, resolve_url
 
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.organization import rules
 from nerima_core.organization.strike_outs import StrikeOut, refusal_of, strike_out
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.service_views import ServiceFormView
 
 
 class StrikeOutView(ServiceFormView):
@@ -32,7 +32,7 @@ class StrikeOutView(ServiceFormView):
             if not history.filter(id=kwargs["pk"], history_type="-").exists():
                 raise
         messages.info(request, "既に取り消されています。")
-        return go_to(request, self.get_next_url(None))
+        return htmx_redirect(request, self.get_next_url(None))
 
     def get_object(self) -> object:
         """It is named now: afterwards the rows of its name are gone."""

@@ -7,7 +7,7 @@ from nerima_core.files.errors import StoreAway
 from nerima_core.files.gate.queries import FlaggedFile, needs_inspection
 from nerima_core.files.gate.services import StillInspecting, inspect_file
 from nerima_core.files.models import StoredFile
-from nerima_core.history.writing import current_request_id
+from nerima_core.history.write_context import current_request_id
 
 _SECONDS = 15
 

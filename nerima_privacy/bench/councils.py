@@ -21,9 +21,9 @@ from councils.models import AgendaBlock, AgendaItem, BlockKind, Body, Meeting, M
 from councils.papers import sheets as meeting_paper
 from councils.papers.packet import papers_of, print_packet
 from councils.papers.services import add_paper, attach
-from nerima_core.history.writing import SYSTEM
-from nerima_core.printing import caching, pdf, sheets
-from nerima_core.printing.binding import pages_of
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.printing import pdf, pdf_cache, sheets
+from nerima_core.printing.packet_binding import pages_of
 from nerima_privacy.bench.rows import BenchWard, written
 from nerima_privacy.bench.timing import Line, in_turn, line, milliseconds, within
 from nerima_privacy.bench.visitors import Visitor
@@ -54,7 +54,7 @@ def _packet_lines(count: int, rounds: int) -> Iterator[Line]:
         pages = pages_of(print_packet(meeting, today, False))
 
         def afresh() -> None:
-            caches[caching.CACHE].clear()
+            caches[pdf_cache.CACHE].clear()
             print_packet(meeting, today, False)
 
         whole, floor = in_turn(afresh, _as_one_html(meeting), rounds)

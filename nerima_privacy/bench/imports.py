@@ -9,7 +9,7 @@ from datetime import date
 
 from django.db import connection, models, transaction
 
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.exchange import importing, registers
 from nerima_core.history.signals import rows_written
 from nerima_core.search.writing import renew_after, renew_waiting

@@ -17,7 +17,7 @@ from django.urls import include, path
 
 from incidents.models import Incident
 from nerima_core.common.paging import PER_PAGE
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.bench.rows import ACTION
 from oversight.safeguards.models import Designation
 from registry.activities.models import ActivityVersion

@@ -27,11 +27,11 @@ from disclosures.models import Letter, OutcomeKind
 from incidents.models import YearlyTable
 from incidents.publication import sheets as yearly_table
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.files.models import KeptPaper
-from nerima_core.history.writing import SYSTEM
-from nerima_core.printing import glyphs, imprint, output, pdf, sheets
-from nerima_core.printing.batch import CHUNK, Entry, Volume
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.printing import document_info, glyphs, output, pdf, sheets
+from nerima_core.printing.batch import CHUNK, Volume, VolumeEntry
 from nerima_privacy.bench.requests import TEXTS
 from nerima_privacy.bench.rows import BenchWard
 from nerima_privacy.bench.timing import Line, line, milliseconds, timed
@@ -88,7 +88,7 @@ def _kept_line(name: str, ward: BenchWard, url: str, target: float, **owed: Any)
     download = partial(Visitor(ward.office).get, url)
     first, second = [], []
     for _ in range(1 + min(KEPT_ROUNDS, ward.most_rounds)):
-        KeptPaper(title=name, **owed).save_as(SYSTEM, action=issued.ACTION)
+        KeptPaper(title=name, **owed).save_as(SYSTEM, action=issued_pdfs.ACTION)
         first.append(milliseconds(download))
         second.append(milliseconds(download))
     return line(f"{name}：2回目の取得／1回目", second[1:], first[1:], target=target)
@@ -142,7 +142,7 @@ def records_line(ward: BenchWard) -> Line:
         checked = output.checked(fragments, allow_missing=False)
         volume.add(
             [
-                Entry(row.activity_number, str(row), row.department_name, fragment)
+                VolumeEntry(row.activity_number, str(row), row.department_name, fragment)
                 for row, fragment in zip(chunk, checked, strict=True)
             ]
         )
@@ -206,7 +206,7 @@ def bare_prints(pages: Sequence[str]) -> Callable[[], list[bytes]]:
 
 def document(fragment: str, title: str) -> str:
     """The static HTML that the print page hands to WeasyPrint."""
-    return pdf.document([fragment], title, imprint.current())
+    return pdf.document([fragment], title, document_info.current())
 
 
 def _drawn(content: bytes) -> list[bytes]:

@@ -11,7 +11,7 @@ from django.urls import resolve, reverse
 from councils.models import Meeting
 from disclosures.models import DisclosureRequest
 from incidents.models import Incident
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_privacy.bench.rows import ACTION, BenchWard, prepare
 from nerima_privacy.bench.timing import Line, timed, timed_after

@@ -12,7 +12,7 @@ from typing import Any
 from django.db import transaction
 
 from nerima_core.history import bulk
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from registry.activities.models import Activity, ActivityVersion
 from registry.filing.states import ActivityStatus

@@ -7,15 +7,15 @@ from django.test import override_settings
 
 from nerima_privacy.bench import (
     answers,
-    blackout,
+    case_page,
     councils,
-    desk,
     growth,
     imports,
     incidents,
     pages,
     prints,
     redaction,
+    redaction_engine,
     reports,
     requests,
     roles,
@@ -64,14 +64,14 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield from requests.request_lines(ward)
         yield from reports.report_lines(ward)
         yield from redaction.flatten_lines(ward)
-        yield from blackout.burn_lines(ward)
-        yield from blackout.reading_lines(ward)
+        yield from redaction_engine.burn_lines(ward)
+        yield from redaction_engine.reading_lines(ward)
         yield from trail.trail_lines(ward)
         yield from pages.list_statement_lines(ward)
         yield from pages.page_statement_lines(few, many)
         yield from incidents.incident_statement_lines(few_of_incidents, incidents.incident_statements(ward))
         yield requests.request_statement_line(few_of_requests, requests.request_statements(ward))
-        yield from desk.desk_lines(ward)
+        yield from case_page.desk_lines(ward)
         yield reports.report_statement_line(few_of_a_report, reports.report_statements())
         yield searches.search_statement_line(few_in_search, many_in_search)
         yield saves.save_statement_line(few_in_save, many_in_save)

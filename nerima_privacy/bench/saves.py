@@ -7,7 +7,7 @@ from typing import Any
 from django.db import connection, models
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.bench.forms import admin_form_data
 from nerima_privacy.bench.rows import ACTION, BenchWard
 from nerima_privacy.bench.timing import Line, counted, statements, timed

@@ -7,7 +7,7 @@ from statistics import median
 from django.test import override_settings
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.bench import resident_memory
 from nerima_privacy.bench.prints import BARE_PRINTS, bare_print
 from nerima_privacy.bench.timing import MEGABYTES, Line, line, milliseconds

@@ -8,8 +8,8 @@ from django.db import connection, models
 
 from nerima_core.history.chain import tables
 from nerima_core.history.links import Link
-from nerima_core.history.verifying import verify
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.verification import verify
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.bench.rows import ACTION, BenchWard
 from nerima_privacy.bench.timing import Line, in_turn, line, milliseconds
 from registry.records.models import LinkageVersion

@@ -16,15 +16,15 @@ class HomeConfig(AppConfig):
         from nerima_core.files.services import discard_old_files, remove_unclaimed
         from nerima_core.history.rechecks import comparisons as rechecks
         from nerima_core.history.signals import rows_written
-        from nerima_core.history.writing import SYSTEM
+        from nerima_core.history.write_context import SYSTEM
         from nerima_core.notices import hourly, housekeeping, nightly
         from nerima_core.organization.models import Ward
-        from nerima_core.printing import caching
+        from nerima_core.printing import pdf_cache
         from nerima_core.signin import services
         from nerima_core.signin.ldap import comparison
         from nerima_core.web.tasks import reminders
         from nerima_privacy.home import issued_sheets, sheet_samples
-        from nerima_privacy.home.layout_words import follow_release, follow_ward
+        from nerima_privacy.home.layout_localization import follow_release, follow_ward
         from registry.records.demo.demo import register_part
 
         housekeeping.register(lambda now: discard_old_files(actor=SYSTEM, at=now), "保存期間が経過したファイルの削除")
@@ -32,7 +32,7 @@ class HomeConfig(AppConfig):
         housekeeping.register(storage.sweep_unfinished, "書込みが中断したファイルの削除")
         housekeeping.register(remove_unclaimed, "保存に失敗したファイルの削除")
         housekeeping.register(services.tidy, "古いログイン情報の削除")
-        housekeeping.register(caching.tidy, "古い印刷データの削除")
+        housekeeping.register(pdf_cache.tidy, "古い印刷データの削除")
         housekeeping.register(exposures.queue_review, "配布・公表済みファイルの点検")
         nightly.register(rechecks.run_all, "終了した記録の点検")
         hourly.register(rechecks.run_outdated, "終了した記録の再点検")

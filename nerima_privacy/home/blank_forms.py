@@ -7,8 +7,8 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from nerima_core.printing import output, pdf, sheets
-from nerima_core.printing.answering import answer_pdf
 from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.responses import pdf_response
 from registry.records.sheets.kinds import KINDS
 
 RECORDS = {kind.sheet_code: kind for kind in KINDS.values()}
@@ -26,4 +26,4 @@ def print_blank_form(request: HttpRequest, code: str) -> HttpResponse:
     def printed(allow_missing: bool) -> bytes:
         return pdf.render(output.checked([fragment], allow_missing=allow_missing), title=str(layout))
 
-    return answer_pdf(request, printed, name=code, record=layout, back=reverse(RECORDS[code].list_page))
+    return pdf_response(request, printed, name=code, record=layout, back=reverse(RECORDS[code].list_page))

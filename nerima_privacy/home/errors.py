@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.views.decorators.csrf import requires_csrf_token
 
 from nerima_core.common import write_lock
-from nerima_core.common.sent_texts import typed_in
+from nerima_core.common.submitted_input import typed_in
 from nerima_core.signin.keeping import sent_fields
 from nerima_core.signin.no_role import no_role_page
 

@@ -7,15 +7,15 @@ from functools import partial
 from typing import NamedTuple
 
 from nerima_core.common import municipality
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.tasks import Priority, TaskSource, queries
 from nerima_core.web.tasks.registry import sources_for
 from nerima_core.web.tasks.sources import MANY, USERS_A_DAY, prefetch_departments
-from nerima_privacy.home.worklist import heads
-from nerima_privacy.home.worklist.piles import ROWS, Batch, Pile, by_week, pile_of
-from nerima_privacy.home.worklist.rows import Row, Tier, row_for, urgency
+from nerima_privacy.home.worklist import manager_tasks
+from nerima_privacy.home.worklist.grouping import ROWS, Batch, RowGroup, by_week, pile_of
+from nerima_privacy.home.worklist.rows import Tier, WorklistRow, row_for, urgency
 
 LEAST_READ = 10  # of one source, so that a long one hides no other
 
@@ -23,8 +23,8 @@ LEAST_READ = 10  # of one source, so that a long one hides no other
 class Inbox(NamedTuple):
     """`own`: the user's tasks. `awaited`: what others owe, and is not late."""
 
-    own: Pile
-    awaited: Pile
+    own: RowGroup
+    awaited: RowGroup
 
     def counts(self) -> dict[str, int]:
         """Return this week's rows as "home", and by their list how many cases wait."""
@@ -45,11 +45,13 @@ class _Reading(NamedTuple):
     awaited: Batch
 
 
-_MEMOS: dict[str, Memo[list[_Reading]]] = defaultdict(lambda: Memo(ignoring=queries.IGNORED_TABLES, room=USERS_A_DAY))
+_MEMOS: dict[str, ResultCache[list[_Reading]]] = defaultdict(
+    lambda: ResultCache(ignoring=queries.IGNORED_TABLES, room=USERS_A_DAY)
+)
 
 
 def inbox_of(user: User, day: date, room: int = ROWS, trail: dict[int, object] | None = None) -> Inbox:
-    """A group of sources is read again only after a write to their tables. `trail`: as for `Memo.get`."""
+    """A group of sources is read again only after a write to their tables. `trail`: as for `ResultCache.get`."""
     sources = _sources(user, day)
     if sources and trail is not None:
         sources[0].shared("trail", lambda: trail)
@@ -72,7 +74,7 @@ def _sources(user: User, day: date) -> list[TaskSource]:
             continue
         if source.is_offered():
             sources.append(source)
-        elif watched := heads.watched_by_office_head(source):
+        elif watched := manager_tasks.watched_by_office_head(source):
             sources.append(watched)
     return sources
 
@@ -91,7 +93,7 @@ def _read(sources: list[TaskSource], room: int, key: Hashable = None) -> list[_R
     return [_reading(found, _limit(found, room, share)) for found in waiting]
 
 
-def _limit(found: queries.Found, room: int, share: int) -> int:
+def _limit(found: queries.OpenTasks, room: int, share: int) -> int:
     source = found.source
     if source.late_verb:  # only reading a row tells whether it has become a 督促
         return found.total
@@ -100,16 +102,16 @@ def _limit(found: queries.Found, room: int, share: int) -> int:
     return room if source.is_legal or source.priority is Priority.PROMPT else share
 
 
-def _reading(found: queries.Found, limit: int) -> _Reading:
+def _reading(found: queries.OpenTasks, limit: int) -> _Reading:
     source = found.source
-    if heads.is_watched(source):
+    if manager_tasks.is_watched(source):
         return _watched_reading(found, limit)
-    is_left_to_staff = heads.is_left_to_staff(source)
+    is_left_to_staff = manager_tasks.is_left_to_staff(source)
     if is_left_to_staff and source.counted_in:  # any of them may be late
         limit = found.total
     rows = sorted((row_for(source, task, rank) for rank, task in enumerate(found.read(limit))), key=urgency)
     if is_left_to_staff:
-        rows = [heads.as_seen_by_head(row) for row in rows]
+        rows = [manager_tasks.as_seen_by_head(row) for row in rows]
     departments = []
     if found.items and found.total > MANY:
         prefetch_departments(found.items)
@@ -122,32 +124,32 @@ def _reading(found: queries.Found, limit: int) -> _Reading:
     return _Reading(by_week(own), awaited._replace(unread=unread))
 
 
-def _watched_reading(found: queries.Found, limit: int) -> _Reading:
+def _watched_reading(found: queries.OpenTasks, limit: int) -> _Reading:
     """Only the legal deadlines that are late or near, and the duties that have no day."""
     source = found.source
     rows = (row_for(source, task, rank) for rank, task in enumerate(found.read(limit)))
     pressing = (row for row in rows if row.tier is Tier.LEGAL or row.is_pressing_duty)
-    near = [heads.as_seen_by_office_head(row) for row in pressing if not row.task.is_awaited]
+    near = [manager_tasks.as_seen_by_office_head(row) for row in pressing if not row.task.is_awaited]
     unread = range(limit, found.total) if len(near) == limit else ()
     return _Reading([Batch(source, near, unread)], Batch(source, []))
 
 
-def folded_row(inbox: Inbox, code: str, key: str) -> Row | None:
+def folded_row(inbox: Inbox, code: str, key: str) -> WorklistRow | None:
     """Return the row that stands for many tasks of a source. Its first task, `key`, may have been settled since."""
     rows = [row for pile in inbox for row in pile.rows if row.folded and row.source.code == code]
     return min(rows, key=lambda row: row.task.key != key, default=None)
 
 
 def by_department(
-    user: User, day: date, code: str, department: str = "", folded: Row | None = None
-) -> list[tuple[str, list[Row]]]:
+    user: User, day: date, code: str, department: str = "", folded: WorklistRow | None = None
+) -> list[tuple[str, list[WorklistRow]]]:
     """Return the tasks of the sources with this code under their departments; with `folded`, only that row's."""
     sources = [source for source in queries.offered(user, day) if source.code == code]
     ranks = None
     if folded:
         sources = [source for source in sources if source.key == folded.source.key]
         ranks = set(folded.folded)
-    rows: dict[str, list[Row]] = defaultdict(list)
+    rows: dict[str, list[WorklistRow]] = defaultdict(list)
     for found in queries.find(sources):
         pairs = found.read_all()
         prefetch_departments(item for item, _task in pairs)

@@ -26,7 +26,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.views.decorators.http import require_GET
 
 from nerima_core.common.municipality import localize
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.web.menu import PAGES, entries_of
 
 _TASK = re.compile(r"^## ([^\n]+)\n<!-- ([a-z_ ]+) -->([^\n]*)\n(.*?)(?=^## |\Z)", re.M | re.S)
@@ -74,12 +74,12 @@ class Task:
     @property
     def is_on(self) -> bool:
         """Whether its subject and one of its pages are in use."""
-        return any(map(modules.is_on, self.pages)) and _applies(self.marks, modules.codes_off())
+        return any(map(features.is_on, self.pages)) and _applies(self.marks, features.codes_off())
 
     @property
     def text_in_use(self) -> str:
         """Without what it says of modules that are off. A task that is off, opened by its address, stays whole."""
-        return text_without(self.text, modules.codes_off() if self.is_on else frozenset())
+        return text_without(self.text, features.codes_off() if self.is_on else frozenset())
 
     @property
     def html(self) -> SafeString:

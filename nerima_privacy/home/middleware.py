@@ -6,11 +6,11 @@ from django.core.exceptions import BadRequest
 from django.http import HttpRequest, QueryDict
 
 from nerima_core.common.middleware import Middleware
-from nerima_core.common.text import as_seen, without_marks, without_radicals
+from nerima_core.common.text import strip_invisible, without_marks, without_radicals
 
 
 class TypedTextMiddleware(Middleware):
-    """入力の文字: what was typed reaches every view as it looks (`common.text.as_seen`).
+    """入力の文字: what was typed reaches every view as it looks (`common.text.strip_invisible`).
 
     400 for a NUL, in names as in values: PostgreSQL's texts cannot hold one. Once, before any view: lists and the admin
     read the query themselves, and an autosave keeps what no form has checked.
@@ -28,5 +28,7 @@ def _readable(sent: Any) -> Any:
         if any("\0" in text for text in (name, *values)):
             raise BadRequest("NUL")
         is_password = "password" in name  # it must match the hash of what was typed before
-        fields.setlist(name, [without_marks(one) if is_password else without_radicals(as_seen(one)) for one in values])
+        fields.setlist(
+            name, [without_marks(one) if is_password else without_radicals(strip_invisible(one)) for one in values]
+        )
     return fields

@@ -8,12 +8,12 @@ from typing import NamedTuple
 from django.db.models import Count, Q, QuerySet, Value
 
 from councils.models import BlockKind, Meeting
-from councils.papers.counts import items_without_paper
+from councils.papers.missing_papers import items_without_paper
 from councils.papers.readiness import UNDER_WAY
 from disclosures.models import DisclosureRequest
 from incidents.models import Incident
 from nerima_core.common import fiscal_year
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
 from oversight.audits.models import TrailCheck
@@ -27,9 +27,9 @@ _LABELS = {
     "request_list": "開示等請求",
     "incident_list": "事故",
 }
-_MEETING: Memo[Meeting | None] = Memo(room=2)
-_TOTALS: Memo[dict[str, int]] = Memo(room=2)
-_CHECK: Memo[TrailCheck | None] = Memo(room=1)
+_MEETING: ResultCache[Meeting | None] = ResultCache(room=2)
+_TOTALS: ResultCache[dict[str, int]] = ResultCache(room=2)
+_CHECK: ResultCache[TrailCheck | None] = ResultCache(room=1)
 
 
 class Figure(NamedTuple):

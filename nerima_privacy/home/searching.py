@@ -10,7 +10,7 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.utils.cache import patch_vary_headers
 
-from nerima_core.common.views import url_with
+from nerima_core.common.views import query_string_with
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.search import documents, marking, queries
@@ -18,7 +18,7 @@ from nerima_core.search.documents import DocumentKind, Presented, Shown
 from nerima_core.search.marking import Passage, Piece
 from nerima_core.search.queries import Found, Hit
 from nerima_core.search.words import LONGEST_QUERY, MOST_PHRASES
-from nerima_privacy.home import finder
+from nerima_privacy.home import page_search
 
 PER_PAGE = 20
 
@@ -40,9 +40,9 @@ def search(request: HttpRequest) -> HttpResponse:
     seen = [kind for kind in documents.kinds() if rules.may(request.user, kind.view)]
     kinds = [kind.code for kind in seen if kind.code == chosen] or [kind.code for kind in seen]
     found = queries.find(text, actor=request.user, kinds=kinds, start=(page - 1) * PER_PAGE, size=PER_PAGE)
-    matches = finder.find(text, request.user, timezone.localdate()) if page == 1 and not chosen else []
+    matches = page_search.find(text, request.user, timezone.localdate()) if page == 1 and not chosen else []
     if is_loose := page == 1 and not (chosen or matches or found.total):
-        matches = finder.find_by_words(text, request.user, timezone.localdate())
+        matches = page_search.find_by_words(text, request.user, timezone.localdate())
     best = matches[0] if matches and matches[0].buttons else None
     context = {
         "matches": matches,
@@ -120,8 +120,8 @@ def _pager(request: HttpRequest, found: Found, page: int) -> dict[str, str]:
     first, last = (page - 1) * PER_PAGE + 1, (page - 1) * PER_PAGE + len(found.hits)
     return {
         "words": f"{first:,}〜{last:,}件目（{found.count_words}）" if found.hits else "",
-        "previous": url_with(request.GET, page=page - 1) if page > 1 else "",
-        "next": url_with(request.GET, page=page + 1) if last < found.total else "",
+        "previous": query_string_with(request.GET, page=page - 1) if page > 1 else "",
+        "next": query_string_with(request.GET, page=page + 1) if last < found.total else "",
     }
 
 
@@ -137,4 +137,4 @@ def _chips_of_kinds(request: HttpRequest, seen: list[DocumentKind], found: Found
 
 
 def _chip(request: HttpRequest, code: str, label: str, chosen: str) -> dict[str, Any]:
-    return {"label": label, "url": url_with(request.GET, kind=code), "pressed": code == chosen}
+    return {"label": label, "url": query_string_with(request.GET, kind=code), "pressed": code == chosen}

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from django.urls import reverse
 
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.paper_approvals import works_alone
 from nerima_core.web.menu import PAGES
@@ -40,7 +40,7 @@ class Shortcut:
 
 def purpose() -> str:
     """Return the sentence that tells a new user what the product is for, without the modules that are off."""
-    subjects = "、".join(words for route, words in _SUBJECTS.items() if modules.is_on(route))
+    subjects = "、".join(words for route, words in _SUBJECTS.items() if features.is_on(route))
     return f"個人情報保護の事務（{subjects or '記録'}）を、期限とともに管理するシステムです。"
 
 

@@ -15,7 +15,7 @@ from disclosures.models import Ground, ProofKind, RequesterKind, TermPolicy
 from incidents.models import CauseCode, IncidentKind
 from incidents.upgrading import ATTACK_CAUSES, ATTACK_KINDS
 from nerima_core.common.municipality import localize
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.organization import rules
 from nerima_core.organization.demo import read_fixture
 from nerima_core.organization.models import User
@@ -63,7 +63,7 @@ def starting_choices(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         enter_choices(request.user)
         messages.success(request, "標準の区分を登録しました。「マスタ管理」で変更できます。")
-        return go_to(request, "first_steps")
+        return htmx_redirect(request, "first_steps")
     tables = [
         (model._meta.verbose_name, [values.get("name") or values.get("article") or values["text"] for values in items])
         for model, items in lacking().items()

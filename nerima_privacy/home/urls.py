@@ -3,8 +3,8 @@
 from django.urls import path
 
 from nerima_core.web.menu import in_menu
-from nerima_privacy.home import blank_forms, first_steps, manual, permission_table, searching, starting, views
-from nerima_privacy.home.due import views as due
+from nerima_privacy.home import blank_forms, manual, permission_table, searching, setup_views, starting, views
+from nerima_privacy.home.deadline_calendar import views as due
 
 urlpatterns = [
     path("", views.home, name="home"),
@@ -23,8 +23,8 @@ urlpatterns = [
     ),
     *in_menu(
         "first_steps",
-        path("first-steps/", first_steps.first_steps, name="first_steps"),
-        path("first-steps/answers/", first_steps.answer_first_questions, name="answer_first_questions"),
+        path("first-steps/", setup_views.first_steps, name="first_steps"),
+        path("first-steps/answers/", setup_views.answer_first_questions, name="answer_first_questions"),
         path("first-steps/choices/", starting.starting_choices, name="starting_choices"),
     ),
 ]

@@ -6,16 +6,16 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET, require_POST
 
 from nerima_core.common.fields import PartialDateFormField
-from nerima_core.common.values.dates import Side
+from nerima_core.common.values.dates import DateDirection
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.web.menu_counts import remember
 from nerima_privacy.home import services, shortcuts
-from nerima_privacy.home.first_run.outset import outset_of
 from nerima_privacy.home.first_run.services import ACTION, is_started
+from nerima_privacy.home.first_run.setup_checklist import outset_of
 from nerima_privacy.home.inbox import by_department, folded_row, inbox_of
 from nerima_privacy.home.panels import panels_of
-from nerima_privacy.home.worklist.piles import ROWS
+from nerima_privacy.home.worklist.grouping import ROWS
 from nerima_privacy.home.worklist.week import folds, sections
 
 LONG = 500  # rows after さらに表示
@@ -74,5 +74,5 @@ def menu_counts(request: SignedInRequest) -> HttpResponse:
 
 def date_echo(request: HttpRequest) -> HttpResponse:
     """日付の読み取り: what was understood of `?text=`, as a fragment beside the box; nothing for an empty box."""
-    side = next((one for one in Side if one == request.GET.get("side")), Side.EITHER)
+    side = next((one for one in DateDirection if one == request.GET.get("side")), DateDirection.EITHER)
     return render(request, "ui/_date_echo.html", PartialDateFormField(side=side).echo(request.GET.get("text", "")))

@@ -17,12 +17,12 @@ from django.db import connection, models
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.utils import ConnectionHandler
 
-from nerima_core.common import database_encoding, newer
-from nerima_core.common.newer import UNFINISHED_MOVE
+from nerima_core.common import database_encoding, schema_version
+from nerima_core.common.schema_version import UNFINISHED_MOVE
 from nerima_core.history import keys
+from nerima_core.history.consistent_reads import snapshot
 from nerima_core.history.errors import DomainError
 from nerima_core.history.links import Link
-from nerima_core.history.snapshots import snapshot
 from nerima_core.search.models import SearchDocument
 from oversight.audits.models import IndexedChange
 
@@ -68,7 +68,7 @@ def _require_source() -> None:
         raise MoveRefused("移行元は SQLite に限ります。DATABASE_URL を外すか、SQLite のファイルを指定してください。")
     if not os.path.exists(connection.settings_dict["NAME"]):
         raise MoveRefused(f"移行元 {connection.settings_dict['NAME']} がありません。VAR_DIR を確認してください。")
-    if not newer.is_migrated() or newer.check(["default"]):
+    if not schema_version.is_migrated() or schema_version.check(["default"]):
         raise MoveRefused(
             f"移行元の表がこの版と異なります。先に {settings.MANAGE_COMMAND} migrate を実行してください。"
         )

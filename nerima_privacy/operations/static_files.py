@@ -7,12 +7,12 @@ from django.conf import settings
 from django.contrib.staticfiles.finders import get_finders
 from django.core.management import call_command
 
-from nerima_core.common import scratch
+from nerima_core.common import temp_files
 
 
 def collect() -> None:
     call_command("collectstatic", interactive=False, verbosity=0)
-    with scratch.whole_file(_stamp()) as file:
+    with temp_files.whole_file(_stamp()) as file:
         file.write(_fingerprint().encode())
 
 

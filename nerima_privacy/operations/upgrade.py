@@ -18,7 +18,7 @@ from nerima_core.exchange.models import ImportRun
 from nerima_core.exchange.password_files import examine_stored_files
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.links import Link
-from nerima_core.history.verifying import verify
+from nerima_core.history.verification import verify
 from nerima_core.search import writing
 from nerima_core.signin.ldap import comparison, directory
 from nerima_privacy.operations import earlier_scans, static_files

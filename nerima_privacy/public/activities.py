@@ -12,7 +12,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from nerima_core.common.wareki import format_date
 from nerima_core.history.versions import in_force_on
 from nerima_core.organization.models import Department
-from nerima_privacy.public import call_offs, custom_fields
+from nerima_privacy.public import custom_fields, retractions
 from nerima_privacy.public.entries import Entry, Event, Page, Ref, changed_items
 from nerima_privacy.public.fields import ACTIVITY_FIELDS, PublicField
 from nerima_privacy.public.models import PublicPolicy
@@ -120,7 +120,7 @@ def page(key: UUID, setting: Setting) -> Page | None:
     """The business at this address as it stands today, None if it was never published."""
     known = list(
         links.with_boxes(sheets.printable(), setting.activity_fields, setting.today)
-        .annotate(has_retractions=call_offs.has_retractions())
+        .annotate(has_retractions=retractions.has_retractions())
         .filter(activity__token=key, status=ActivityStatus.REGISTERED, valid_from__lte=setting.today)
         .order_by("valid_from", "pk")
     )
@@ -149,7 +149,7 @@ def page(key: UUID, setting: Setting) -> Page | None:
 
 def _called_off(key: UUID, setting: Setting) -> Page | None:
     """Return the page of an activity that was public, and then turned out not to have begun or to be a duplicate."""
-    firsts = (found for found in call_offs.retractions(key) if found.former is None)
+    firsts = (found for found in retractions.retractions(key) if found.former is None)
     start = next((found for found in firsts if found.call_off == found.version.call_off), None)
     if start is None:
         return None
@@ -164,7 +164,7 @@ def _called_off(key: UUID, setting: Setting) -> Page | None:
 def _retracting_events(ref: Ref, setting: Setting) -> Iterator[Event]:
     """A change of private fields was no event, and neither is its call-off."""
     asked = tuple(field for field in fields(setting) if field.key not in _DATES)
-    for call_off, version, former in call_offs.retractions(ref.key):
+    for call_off, version, former in retractions.retractions(ref.key):
         if former is None:
             yield Event(call_off.on, call_off.label, ref, LABEL, retracts=call_off.planned_on)
         elif items := changed_items(asked, texts(former, setting), texts(version, setting)):

@@ -11,8 +11,8 @@ from django.db.models import OuterRef, QuerySet, Subquery
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 
-from nerima_core.files import issued
-from nerima_core.printing import caching, catalog, imprint, output
+from nerima_core.files import issued_pdfs
+from nerima_core.printing import catalog, document_info, output, pdf_cache
 from nerima_privacy.public.fields import REPORT_KEYS
 from nerima_privacy.public.framing import for_everybody, inline_pdf, show, today
 from nerima_privacy.public.setting import Setting
@@ -54,12 +54,12 @@ def report_pdf(request: HttpRequest, year: int) -> HttpResponse:
     known = today()
     found = find_report(year, known)
     said = told(found)
-    if issued.is_kept(sheets.CODE, found) and said == sheets.values(found):
+    if issued_pdfs.is_kept(sheets.CODE, found) and said == sheets.values(found):
         content = output.print_one(catalog.get(sheets.CODE), found, known.today, True)
     else:
         texts = [str(found), json.dumps([said, sheets.wording_of(found)])]
-        with imprint.using(day=found.issued_on, numbers_pages=issued.is_kept(sheets.CODE, found)):
-            content = caching.once(texts, lambda: sheets.printed(found, known.today, True, said))
+        with document_info.using(day=found.issued_on, numbers_pages=issued_pdfs.is_kept(sheets.CODE, found)):
+            content = pdf_cache.once(texts, lambda: sheets.printed(found, known.today, True, said))
     if request.GET.get("as_issued") != "1":
         content = errata.appended(content, found, allow_missing=True)
     return inline_pdf(content, f"annual-report-{year}")

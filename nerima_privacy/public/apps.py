@@ -8,7 +8,7 @@ class PublicConfig(AppConfig):
     verbose_name = "公表"
 
     def ready(self) -> None:
-        from nerima_core.common import counter, publication
+        from nerima_core.common import publication, service_counter
         from nerima_privacy.public import incidents, registers, setting
         from nerima_privacy.public.demo import load_policies
         from nerima_privacy.public.documents import register_documents
@@ -17,7 +17,7 @@ class PublicConfig(AppConfig):
         from registry.activities.custom_fields.services import PUBLISHED_VERSIONS
         from registry.records.demo.demo import register_part
 
-        counter.register("hours", setting.request_hours)
+        service_counter.register("hours", setting.request_hours)
         register_documents()
         incidents.register_documents()
         PUBLISHED_VERSIONS.update(activity=registers.published_activities, file=registers.published_files)

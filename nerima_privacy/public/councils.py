@@ -14,7 +14,7 @@ from councils.letters.queries import published as published_opinions
 from councils.minutes import editions
 from councils.minutes import sheets as sheet
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection
-from nerima_core.printing import caching, imprint, output, pdf, sheets
+from nerima_core.printing import document_info, output, pdf, pdf_cache, sheets
 from nerima_privacy.public.entries import Event, Ref
 from nerima_privacy.public.framing import EXPORTED, for_everybody, inline_pdf, listed, show, today
 
@@ -85,8 +85,8 @@ def minutes_pdf(request: HttpRequest, key: UUID) -> HttpResponse:
     found = _find(key)
     fragment = sheets.render_fragment(sheets.get(sheet.CODE), sheet.public_values(found), _layout(found))
     (checked,) = output.checked([fragment], allow_missing=True)
-    with imprint.using(day=found.corrected_on or found.published_on):
-        content = caching.once([str(found), checked], lambda: pdf.render([checked], title=str(found)))
+    with document_info.using(day=found.corrected_on or found.published_on):
+        content = pdf_cache.once([str(found), checked], lambda: pdf.render([checked], title=str(found)))
     return inline_pdf(content, f"minutes-{key}")
 
 

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.public.models import PublicPolicy
 from registry.records.demo.demo import DemoWard
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from nerima_core.common import regime
 from nerima_privacy.public.fields import PublicField
-from nerima_privacy.public.releases import Release
+from nerima_privacy.public.press_releases import Release
 
 
 @dataclass(frozen=True)

@@ -6,7 +6,7 @@ Pages, files and search show nothing else without signing in, but for the custom
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
-from incidents.account.versions import public_actor
+from incidents.public_explanation.versions import public_actor
 
 
 @dataclass(frozen=True)

@@ -19,7 +19,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import conditional_page, require_safe
 
 from nerima_core.common.paging import ListPage, page_of
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.files.kinds import MEDIA_TYPES, FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.history.errors import DomainError

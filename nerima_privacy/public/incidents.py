@@ -11,7 +11,6 @@ from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet
 
-from incidents.account.versions import Account
 from incidents.models import (
     AccountVersion,
     Incident,
@@ -19,10 +18,11 @@ from incidents.models import (
     PublicationPolicy,
     ReleasePosting,
 )
+from incidents.public_explanation.versions import PublicExplanation
 from incidents.publication import publishing
 from nerima_core.search.documents import Document, DocumentKind, Line, Presented, register
 from nerima_core.search.places import Audience
-from nerima_privacy.public import later_days, releases
+from nerima_privacy.public import press_releases, revision_dates
 from nerima_privacy.public.entries import Entry, Event, Page, Ref
 from nerima_privacy.public.fields import INCIDENT_FIELDS, labels
 from nerima_privacy.public.setting import Setting
@@ -49,7 +49,7 @@ def removed_since(setting: Setting, day: date) -> int:
 
 def _shown(incident: Incident) -> dict[str, str]:
     """The public items of the version that the page shows."""
-    account = Account.of(incident.shown_versions[0])
+    account = PublicExplanation.of(incident.shown_versions[0])
     return {
         "name": f"{account.kind}（{account.month}）",
         "kind": account.kind,
@@ -64,11 +64,11 @@ def _shown(incident: Incident) -> dict[str, str]:
 
 def entries(found: Sequence[Incident]) -> list[Entry]:
     """Return rows of `rows` as entries, with the press releases that are posted."""
-    posted = releases.of_incidents([incident.pk for incident in found if incident.has_release])
+    posted = press_releases.of_incidents([incident.pk for incident in found if incident.has_release])
     return [_entry(incident, posted.get(incident.pk, [])) for incident in found]
 
 
-def _entry(incident: Incident, posted: Sequence[releases.Release]) -> Entry:
+def _entry(incident: Incident, posted: Sequence[press_releases.Release]) -> Entry:
     values = _shown(incident)
     ref = Ref(KIND, incident.token, values["name"])
     return Entry(ref, INCIDENT_FIELDS, values, "", values["department"], incident.published_on.end, releases=posted)
@@ -100,7 +100,7 @@ def page(key: UUID, setting: Setting) -> Page | None:
     if incident.status == IncidentStatus.CANCELLED:
         return Page(Ref(KIND, key, ""), KIND, LABEL, None, "この事故の公表は、取り消しました。", None, [])
     (found,) = entries([incident])
-    days = later_days.of(Incident.objects.filter(pk=incident.pk))
+    days = revision_dates.of(Incident.objects.filter(pk=incident.pk))
     later = [Event(day, what, found.ref, LABEL) for day, _, what in days]
     return Page(found.ref, KIND, LABEL, found, "", None, [*later, _event(incident)])
 
@@ -110,7 +110,7 @@ def newest(setting: Setting, limit: int) -> list[Event]:
     if not setting.publishes_incidents:
         return []
     found = publishing.published(_with_version(), setting.today)
-    days = later_days.of(found)[:limit]
+    days = revision_dates.of(found)[:limit]
     by_key = found.in_bulk({key for _, key, _ in days})
     events = [replace(_event(by_key[key]), day=day, what=what) for day, key, what in days if key in by_key]
     events += [_event(incident) for incident in found[:limit]]
@@ -152,7 +152,7 @@ def register_documents() -> None:
             touched={
                 Incident: lambda rows: [row.pk for row in rows],
                 AccountVersion: lambda rows: [row.incident_id for row in rows],
-                ReleasePosting: releases.incident_keys,
+                ReleasePosting: press_releases.incident_keys,
             },
             drafts=lambda user: Incident.objects.none().values("pk"),
             present=_never_to_staff,

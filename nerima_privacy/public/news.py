@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from django.db.models import Exists, F, OuterRef, Q
 
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_privacy.public import activities, assessments, councils, files, incidents, opinions
 from nerima_privacy.public.entries import CHANGES, Event
 from nerima_privacy.public.setting import Setting
@@ -21,7 +21,7 @@ from registry.filing.states import ActivityStatus
 
 
 @dataclass(frozen=True)
-class Line:
+class NewsLine:
     events: list[Event]
 
     @property
@@ -35,15 +35,15 @@ class Line:
         return first.shown_items if all(event.items == first.items for event in self.events) else []
 
 
-_LINES: Memo[list[Line]] = Memo(room=4)
+_LINES: ResultCache[list[NewsLine]] = ResultCache(room=4)
 
 
-def lines(setting: Setting, limit: int) -> list[Line]:
+def lines(setting: Setting, limit: int) -> list[NewsLine]:
     """Return the newest lines. On one day, incidents come first."""
     return _LINES.get((memo_key(setting), limit), lambda: _lines(setting, limit))
 
 
-def _lines(setting: Setting, limit: int) -> list[Line]:
+def _lines(setting: Setting, limit: int) -> list[NewsLine]:
     events = [*incidents.newest(setting, limit)]
     events += councils.newest(limit)
     if setting.has_opinions:
@@ -55,7 +55,7 @@ def _lines(setting: Setting, limit: int) -> list[Line]:
     for event in sorted(events, key=lambda event: event.day, reverse=True):
         key = (event.day, event.label) if event.what in CHANGES else event
         grouped[key].append(event)
-    return [Line(group) for group in grouped.values()][:limit]
+    return [NewsLine(group) for group in grouped.values()][:limit]
 
 
 def _of_files(setting: Setting, limit: int) -> list[Event]:

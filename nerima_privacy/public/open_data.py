@@ -7,7 +7,7 @@ from typing import Any
 from django.urls import reverse
 
 from nerima_core.common.municipality import localize
-from nerima_core.common.tables.figures import FigureText
+from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_privacy.public import custom_fields
 from nerima_privacy.public.entries import Entry, Page
 from nerima_privacy.public.fields import (

@@ -8,13 +8,13 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 
 from councils.letters import queries
-from councils.letters.drafting import SECTIONS
+from councils.letters.letter_texts import SECTIONS
 from councils.minutes.editions import as_published
 from councils.models import CouncilLetter
 from nerima_core.common.wareki import format_date
 from nerima_core.files.gate.services import outgoing_file
 from nerima_core.files.services import content_of
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.printing import sheets
 from nerima_core.search import words
 from nerima_privacy.public.councils import published_minutes
@@ -23,7 +23,7 @@ from nerima_privacy.public.framing import for_everybody, hides_file_names, inlin
 
 KIND = "opinions"
 LABEL = "審議会の答申書"
-_SEARCH_KEYS: Memo[dict[int, str]] = Memo(room=1)
+_SEARCH_KEYS: ResultCache[dict[int, str]] = ResultCache(room=1)
 
 
 def newest(limit: int) -> list[Event]:

@@ -3,7 +3,7 @@
 from datetime import date
 from typing import NamedTuple
 
-from nerima_core.printing import caching, imprint, output, pdf, sheets
+from nerima_core.printing import document_info, output, pdf, pdf_cache, sheets
 from nerima_privacy.public import activities, files
 from nerima_privacy.public.entries import Page
 from nerima_privacy.public.registers import REGISTERS
@@ -29,8 +29,8 @@ class Paper(NamedTuple):
     @property
     def document(self) -> str:
         """The whole HTML, which is the same until the entry changes."""
-        with imprint.using(day=self.day):
-            return pdf.document([self.fragment], self.title, imprint.current())
+        with document_info.using(day=self.day):
+            return pdf.document([self.fragment], self.title, document_info.current())
 
 
 def paper(row: PublishedState | ActivityVersion, setting: Setting) -> Paper:
@@ -50,4 +50,4 @@ def printed(page: Page, setting: Setting) -> bytes:
     """The PDF of the entry on `page`, which must still be there. Raises NoLayout."""
     row = REGISTERS[page.register].rows(setting, setting.today).get(**{_TOKENS[page.ref.kind]: page.ref.key})
     html = paper(row, setting).document
-    return caching.once([html], lambda: pdf.printed(html))
+    return pdf_cache.once([html], lambda: pdf.printed(html))

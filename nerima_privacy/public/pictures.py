@@ -7,9 +7,9 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 
-from incidents.duties.holders import organ_key
+from incidents.duties.responsible_organs import organ_key
 from nerima_core.common import fiscal_year
-from nerima_core.common.pictures import COLUMNS, Cell, Line, Picture, exported_label, rows
+from nerima_core.common.chart_tables import COLUMNS, Cell, ChartLine, Picture, exported_label, rows
 from nerima_core.common.wareki import format_date
 from nerima_privacy.public.annual import find_report, issued_reports, told
 from nerima_privacy.public.framing import answer_csv, answer_json, for_everybody, show, today
@@ -31,7 +31,7 @@ def pictures(report: AnnualReport, known: Setting) -> list[Picture]:
 
 def _stocks(said: Mapping[str, Any]) -> Picture:
     codes = [code for code in STOCKS if section_of(code) not in said.get("omitted", ())]
-    lines = [Line(CARRIED_FIGURES[code], [Cell(said["figures"].get(code))]) for code in codes]
+    lines = [ChartLine(CARRIED_FIGURES[code], [Cell(said["figures"].get(code))]) for code in codes]
     what = with_marks(f"{said['at_end']}現在", {CARRIED_FIGURES[code]: printed_mark(said, code) for code in codes})
     return Picture("stocks", "登録と記録", what, ["件数"], lines, adds_up=False)
 
@@ -55,7 +55,9 @@ def _organs(report: AnnualReport, known: Setting) -> Iterator[Picture]:
         asked = {"as_of": format_date(day, "short"), "organ": names[0]}
         return Cell(number, reverse("public_register", args=[register.code], query=asked))
 
-    lines = [Line(organ, [cell(register, organ) for register in counted]) for organ in sorted(set(organ_of.values()))]
+    lines = [
+        ChartLine(organ, [cell(register, organ) for register in counted]) for organ in sorted(set(organ_of.values()))
+    ]
     columns = [register.label for register in counted]
     remark = "" if known.keeps_names else "その後に消除または廃止した記載は含みません。"
     yield Picture("organs", "公表している帳簿", f"{format_date(day)}現在、実施機関ごと", columns, lines, remark)
@@ -67,7 +69,9 @@ def _days(said: Mapping[str, Any]) -> Iterator[Picture]:
         total, mark = said["figures"].get("requests"), printed_mark(said, "requests")
         yield total_picture("requests", "開示等請求", said["label"], total, mark)
     for table in said["tables"][2:]:
-        lines = [Line(line["label"], [Cell(line["cells"][0][0])]) for part in table["parts"] for line in part["lines"]]
+        lines = [
+            ChartLine(line["label"], [Cell(line["cells"][0][0])]) for part in table["parts"] for line in part["lines"]
+        ]
         yield Picture(
             "requests", table["heading"], marked("開示等請求", detail_mark(said, "requests")), ["件数"], lines
         )
@@ -81,7 +85,7 @@ def _incidents(said: Mapping[str, Any]) -> Iterator[Picture]:
         return
     for key, heading in {"kind": "種別", "cause": "原因"}.items():
         found = Counter(row[key] for row in said["incidents"]["rows"])
-        lines = [Line(words, [Cell(number)]) for words, number in found.most_common()]
+        lines = [ChartLine(words, [Cell(number)]) for words, number in found.most_common()]
         remark = "" if lines else "この年度の事故はありません。"
         yield Picture(key, f"事故の{heading}", said["label"], ["件数"], lines, remark)
 

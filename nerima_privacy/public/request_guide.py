@@ -14,7 +14,7 @@ from disclosures.execution.services.fees import schedule_on
 from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import ProofKind, RequesterKind, TermPolicy
 from nerima_core.common import municipality
-from nerima_core.printing import caching, output, pdf
+from nerima_core.printing import output, pdf, pdf_cache
 from nerima_core.printing.errors import NoLayout
 from nerima_core.web.word import word_response
 from nerima_privacy.public import activities, files
@@ -65,7 +65,7 @@ def steps(day: date) -> dict[str, object]:
 def form_pdf(request: HttpRequest, kind: str) -> HttpResponse:
     """A form to be filled in by hand; a character without a shape prints as 〓."""
     (fragment,), title = output.checked([_form(request, kind)], allow_missing=True), title_of(kind)
-    content = caching.once([title, fragment], lambda: pdf.render([fragment], title=title))
+    content = pdf_cache.once([title, fragment], lambda: pdf.render([fragment], title=title))
     return inline_pdf(content, f"{REQUEST_FORM}-{kind}")
 
 

@@ -11,7 +11,7 @@ from councils.models import OpinionPublication
 from disclosures.letters.defaults import counter_hours
 from incidents.models import PublicationPolicy
 from nerima_core.common import municipality
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.models import Ward
 from nerima_privacy.public.models import PublicPolicy
 from oversight.assessments.models import Assessment
@@ -61,11 +61,11 @@ class Setting:
     @property
     def has_minutes(self) -> bool:
         """What was published stays within reach after the meetings are switched off."""
-        return modules.is_on("meeting_list") or editions.online().exists() or published_opinions().exists()
+        return features.is_on("meeting_list") or editions.online().exists() or published_opinions().exists()
 
 
 def request_hours(day: date) -> str:
-    """A source of `common.counter`."""
+    """A source of `common.service_counter`."""
     return PublicPolicy.objects.as_of(day).values_list("request_hours", flat=True).first() or ""
 
 

@@ -10,11 +10,11 @@ from django.urls import reverse
 from councils.models import Minutes, OpinionPublication
 from incidents.models import YearlyTable
 from nerima_core.common import municipality, publication
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.permissions.public import PUBLISHING
 from nerima_core.web.tasks import Priority, Task, TaskSource, register
-from nerima_core.web.tasks.arrivals import local_day
+from nerima_core.web.tasks.start_dates import local_day
 from nerima_privacy.public.models import PublicPolicy
 from nerima_privacy.public.site import changes
 from nerima_privacy.reports import errata
@@ -38,7 +38,7 @@ class ReportsToPublish(TaskSource):
     due, counts_down = "issued_on", False
 
     def is_on(self) -> bool:
-        return modules.is_on("annual_report")
+        return features.is_on("annual_report")
 
     def rows(self) -> QuerySet:
         has_chosen = Exists(PublicPolicy.objects.as_of(self.day)) | Exists(Ward.objects.filter(publishes_reports=True))
@@ -119,7 +119,9 @@ class SiteToUpdate(_SiteTask):
 
     def task(self, row: _Update) -> Task:
         counts, first = Counter(change.kind for change in row.pending), row.pending[0]
-        detail = "、".join(f"{kind.label}{counts[kind]:,}件" for kind in reversed(changes.Kind) if counts[kind])
+        detail = "、".join(
+            f"{kind.label}{counts[kind]:,}件" for kind in reversed(changes.PageChangeKind) if counts[kind]
+        )
         if not self.is_urgent:
             return Task(self.title, reverse("site_status"), detail, ("waiting", "未更新"), since=_first_unsent())
         detail += f"（{first.page.label}の{first.kind.label}を含む）"

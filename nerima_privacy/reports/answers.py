@@ -14,10 +14,10 @@ from django.utils import timezone
 
 from disclosures.statistics.behind import DAYS, OUTCOMES, Figure
 from nerima_core.common import fiscal_year
-from nerima_core.common.leaks import Law
+from nerima_core.common.breach_rules import Law
 from nerima_core.common.wareki import format_date
-from nerima_core.organization import modules
-from nerima_core.web.figures import WARD
+from nerima_core.organization import features
+from nerima_core.web.linked_counts import WARD
 from nerima_privacy.reports.facts import Facts
 from nerima_privacy.reports.models import ReportedRegister
 from nerima_privacy.reports.provenance import PROVISIONAL, Provenance, section_of
@@ -91,7 +91,7 @@ def enforcement(facts: Facts, links: Mapping[str, str]) -> list[Answer]:
 
 def _in_use(answers: Iterable[Answer]) -> list[Answer]:
     """A register that is not kept here has no figure, not even nought."""
-    return [one for one in answers if modules.is_on(one.owner)]
+    return [one for one in answers if features.is_on(one.owner)]
 
 
 def _total(
@@ -113,7 +113,7 @@ def _care(year: int) -> Iterator[Answer]:
     if courses := board_of(year, today).totals.get(Duty.TRAINING):
         figures.append(("研修の受講者数（延べ、免除を含む）", courses.done, "人", "safeguards"))
     figures.append(("年度に行った監査", audit_status(year, today)[WARD].audited if is_audited else None, "課", "audit"))
-    part = "と".join(word for word, owner in (("研修", "safeguards"), ("監査", "audit")) if modules.is_on(owner))
+    part = "と".join(word for word, owner in (("研修", "safeguards"), ("監査", "audit")) if features.is_on(owner))
     for question, one, unit, owner in figures:
         yield Answer(part, question, one.count if one else None, unit, one.url if one else "", owner=owner)
 

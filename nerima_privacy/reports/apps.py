@@ -12,14 +12,14 @@ class ReportsConfig(AppConfig):
         from nerima_core.exchange import registers
         from nerima_core.history.rechecks import comparisons
         from nerima_core.organization import reassignment
+        from nerima_privacy.reports.commission_visits.evidence import finding_tables
+        from nerima_privacy.reports.commission_visits.shares import OPEN_FINDINGS
         from nerima_privacy.reports.demo import load_reports
         from nerima_privacy.reports.models import VisitedDepartment, VisitFinding
         from nerima_privacy.reports.paper_kind import AnnualReports
         from nerima_privacy.reports.rechecks import ISSUED_REPORTS
         from nerima_privacy.reports.resources import CARRIED_OVER
         from nerima_privacy.reports.sheets import register_annual_report
-        from nerima_privacy.reports.visits.evidence import finding_tables
-        from nerima_privacy.reports.visits.shares import OPEN_FINDINGS
         from oversight.safeguards.board import tables
         from registry.records.demo.demo import register_part
 

@@ -1,6 +1,6 @@
 """見本の区の運用状況: the year that a source has, not issued here, since no source says on which day it went out."""
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.reports.models import AnnualReport, PresumedCompletion, ReportedRegister
 from registry.records.demo.demo import DemoWard
 

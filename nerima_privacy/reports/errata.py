@@ -7,7 +7,7 @@ from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 
 from nerima_core.history.conflicts import Difference
-from nerima_core.printing import caching, imprint, joining, output, pdf
+from nerima_core.printing import document_info, output, pdf, pdf_cache, pdf_concatenation
 from nerima_privacy.reports.models import AnnualReport, Erratum
 
 
@@ -45,8 +45,10 @@ def appended(content: bytes, report: AnnualReport, allow_missing: bool) -> bytes
     (sheet,) = output.checked([fragment(report, errata)], allow_missing=allow_missing)
 
     def joined() -> bytes:
-        table = joining.Part("正誤表", pdf.render([sheet], title="正誤表"), prefix="正誤表-")
-        return joining.join([joining.Part(str(report), content), table], title=f"{report}（正誤表付き）")
+        table = pdf_concatenation.PdfPart("正誤表", pdf.render([sheet], title="正誤表"), prefix="正誤表-")
+        return pdf_concatenation.join(
+            [pdf_concatenation.PdfPart(str(report), content), table], title=f"{report}（正誤表付き）"
+        )
 
-    with imprint.using(day=max(row.published_on for row in errata)):
-        return caching.once([sha256(content).hexdigest(), sheet], joined)
+    with document_info.using(day=max(row.published_on for row in errata)):
+        return pdf_cache.once([sha256(content).hexdigest(), sheet], joined)

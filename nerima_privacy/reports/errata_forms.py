@@ -8,7 +8,7 @@ from django import forms
 
 from nerima_core.common.validators import reason_text
 from nerima_core.history.conflicts import Difference
-from nerima_core.web.forms import ReasonForm, StepForm, area, text_box
+from nerima_core.web.forms import ReasonForm, StepForm, textarea_field, textarea_widget
 from nerima_privacy.reports.models import Erratum
 
 _TYPED = ("place", "wrong", "right")
@@ -28,9 +28,9 @@ class PublishErrataForm(StepForm):
     place = forms.CharField(
         label="箇所", required=False, max_length=200, help_text="本文の誤記など、記録との相違にない誤りを入力します。"
     )
-    wrong = forms.CharField(label="誤", required=False, widget=area(2), validators=[reason_text])
-    right = forms.CharField(label="正", required=False, widget=area(2), validators=[reason_text])
-    note = text_box("説明", rows=2, required=False, help_text="今回の各行に掲載します。")
+    wrong = forms.CharField(label="誤", required=False, widget=textarea_widget(2), validators=[reason_text])
+    right = forms.CharField(label="正", required=False, widget=textarea_widget(2), validators=[reason_text])
+    note = textarea_field("説明", rows=2, required=False, help_text="今回の各行に掲載します。")
 
     def __init__(self, *args: Any, differences: Sequence[Difference], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from nerima_core.common.exporting import Column
-from nerima_core.common.pictures import exported_label
-from nerima_core.common.tables.figures import FigureText
+from nerima_core.common.chart_tables import exported_label
+from nerima_core.common.list_exports import Column
+from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_privacy.reports.models import CARRIED_FIGURES
 from nerima_privacy.reports.provenance import detail_mark, mark_in, marked
 from nerima_privacy.reports.texts import FIGURES as PLACES

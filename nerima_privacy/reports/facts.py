@@ -17,7 +17,7 @@ from incidents.models import Statement, YearlyTable
 from incidents.publication import sheets as yearly_table
 from nerima_core.common import fiscal_year
 from nerima_core.common.municipality import current
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_privacy.reports.provenance import Declarations, Provenance
 from oversight.assessments import reading as assessments
 from oversight.assessments.reading import Reviewed
@@ -125,14 +125,14 @@ def facts_of(year: int, *, as_recorded: bool = False, declarations: Declarations
     )
 
 
-@read_once
+@request_cached
 def _registers(year: int) -> tuple[YearlyTable, list[Reviewed] | None, Figures, Totals]:
     """The page of an issued report counts its year twice: for its checks, and for 正誤."""
     reviews = assessments.reviewed_in(year) or ([] if assessments.has_reviews_by(fiscal_year.last_day(year)) else None)
     return YearlyTable.objects.of_year(year), reviews, figures_of(year, even_empty=True)[year], surveys.totals(year)
 
 
-@read_once
+@request_cached
 def stocks(*years: int) -> dict[int, dict[str, int | None]]:
     """How many of each register were in force at the end of these years; None where nothing had begun by then.
 

@@ -9,12 +9,12 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from nerima_core.common import fiscal_year
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.pages import HasPage
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.common.wareki import format_date
 from nerima_core.history.conflicts import Difference
-from nerima_core.history.frozen import FrozenOnceIssued
+from nerima_core.history.immutable_rows import FrozenOnceIssued
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
 from nerima_core.organization.models import Department

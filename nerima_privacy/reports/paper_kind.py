@@ -9,10 +9,10 @@ from django.utils import timezone
 from incidents.publication import sheets as yearly_table
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind
+from nerima_core.dispatches.layout_omissions import sheet_use
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.dispatches.omissions import sheet_use
-from nerima_core.history.facts import ChangedFact, Fact
-from nerima_core.history.writing import Actor
+from nerima_core.history.fact_snapshots import ChangedFact, Fact
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.municipality import organ_name
 from nerima_privacy.reports import sheets, survey_coverage
 from nerima_privacy.reports.corrections import between, places

@@ -14,9 +14,9 @@ from disclosures.statistics.tables import Figures
 from incidents.cases import narrowing
 from incidents.models import Incident, YearlyTable
 from nerima_core.common import fiscal_year
-from nerima_core.common.pictures import UNKNOWN, Cell, Line, Picture
+from nerima_core.common.chart_tables import UNKNOWN, Cell, ChartLine, Picture
 from nerima_core.common.wareki import format_date
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.models import Department, DepartmentKind
 from nerima_privacy.reports.holdings import REGISTERS, Holding, Register, holdings
 from nerima_privacy.reports.models import ReportedRegister
@@ -62,7 +62,7 @@ def pictures(year: int, today: date) -> list[Picture]:
         "proposal_list": [_proposals(year)],
         "incidents": _incidents(kinds, causes, provenance, year),
     }
-    return [picture for name, its in by_name.items() if modules.is_on(name) for picture in its]
+    return [picture for name, its in by_name.items() if features.is_on(name) for picture in its]
 
 
 def with_marks(what: str, marks: Mapping[str, str]) -> str:
@@ -75,7 +75,7 @@ def total_picture(code: str, heading: str, what: str, number: int | None, mark: 
     """The picture of a register whose details are not there: its total alone, or that nobody knows it."""
     if number is None:
         return Picture(code, heading, what, [], [], f"数は{UNKNOWN}です。")
-    lines = [Line("合計", [Cell(number)])]
+    lines = [ChartLine("合計", [Cell(number)])]
     return Picture(code, heading, marked(what, mark), ["件数"], lines, "内訳はありません。", adds_up=False)
 
 
@@ -84,14 +84,14 @@ def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int
     lines, marks = [], {}
     for register, one in zip(REGISTERS, held, strict=True):
         code = _REPORTED[register.code]
-        if not modules.is_on(code):
+        if not features.is_on(code):
             continue
         moved: Mapping[str, int | None] = dict.fromkeys(_MOVED)
         if one and not provenance.differs(code):
             moved = {"new": one.new, "changed": one.changed, "abolished": one.ended}
         cells = [Cell(number, _movement(register, name, year, day)) for name, number in moved.items()]
         url = "" if code in provenance.carried else _list(register, day)
-        lines.append(Line(register.label, [Cell(provenance.number(code), url), *cells]))
+        lines.append(ChartLine(register.label, [Cell(provenance.number(code), url), *cells]))
         marks[register.label] = provenance.mark(code)
     columns = ["有効件数", *_MOVED.values()]
     what = with_marks(f"{format_date(day)}現在の件数と年度中の増減", marks)
@@ -100,10 +100,12 @@ def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int
 
 def _divisions(held: Sequence[Holding | None], provenance: Provenance, day: date) -> Picture:
     """部ごとの数, the largest first."""
-    known = [one for one in held if one and modules.is_on(one.register.list_page)]
+    known = [one for one in held if one and features.is_on(one.register.list_page)]
     sizes: Counter[Department] = sum((Counter(one.divisions) for one in known), Counter())
     lines = [
-        Line(division.name, [Cell(one.divisions.get(division, 0), _list(one.register, day, division)) for one in known])
+        ChartLine(
+            division.name, [Cell(one.divisions.get(division, 0), _list(one.register, day, division)) for one in known]
+        )
         for division in sorted(sizes, key=lambda division: (-sizes[division], division.pk))
     ]
     columns = [one.register.short for one in known]
@@ -139,7 +141,7 @@ def _requests(asked: Figures, provenance: Provenance) -> Picture:
     if provenance.differs("requests"):
         return total_picture("requests", "開示等請求", fiscal_year.label(year), total, CARRIED_OVER)
     lines = [
-        Line(row.label, [Cell(row.count, f"{url}?figure={Figure(year, DAYS, row.code).key}")])
+        ChartLine(row.label, [Cell(row.count, f"{url}?figure={Figure(year, DAYS, row.code).key}")])
         for row in (() if total is None else asked.days)
     ]
     remark = "" if lines else _UNKNOWN if total is None else "日数の区分が登録されていません。"
@@ -150,7 +152,7 @@ def _requests(asked: Figures, provenance: Provenance) -> Picture:
 def _proposals(year: int) -> Picture:
     """案件の提出から決定までの日数."""
     taken = Counter(map(_band, pace.days_to_decision(year)))
-    lines = [Line(band, [Cell(taken[band])]) for band in (*_BANDS.values(), _LONGER, _PENDING)] if taken else []
+    lines = [ChartLine(band, [Cell(taken[band])]) for band in (*_BANDS.values(), _LONGER, _PENDING)] if taken else []
     remark = f"この年度に提出し、諮問する案件{'です' if taken else 'はありません'}。"
     return Picture("proposals", "提出から決定までの日数", "案件", ["件数"], lines, remark)
 
@@ -161,7 +163,7 @@ def _band(days: int | None) -> str:
     return next((words for up_to, words in _BANDS.items() if days <= up_to), _LONGER)
 
 
-def _incidents(kinds: list[Line], causes: list[Line], provenance: Provenance, year: int) -> list[Picture]:
+def _incidents(kinds: list[ChartLine], causes: list[ChartLine], provenance: Provenance, year: int) -> list[Picture]:
     """事故 by 種別 and by 原因."""
     label, total = fiscal_year.label(year), provenance.number("incidents")
     if provenance.differs("incidents"):
@@ -176,12 +178,12 @@ def _incidents(kinds: list[Line], causes: list[Line], provenance: Provenance, ye
     return [Picture("incidents", "事故", marked(label, provenance.mark("incidents")), [], [], words)]
 
 
-def _slips_by(field: str, parameter: str, year: int) -> list[Line]:
+def _slips_by(field: str, parameter: str, year: int) -> list[ChartLine]:
     """Return the most frequent first, each with the list of its incidents."""
     cases = Incident.objects.in_fiscal_year(year).slips()
     groups = cases.values_list(field, f"{field}__name").annotate(number=Count("pk")).order_by("-number", field)
     lines = []
     for key, name, number in groups:
         url = reverse("incident_list", query={"slips": 1, "year": year, parameter: key or narrowing.UNKNOWN})
-        lines.append(Line(name or "未分類", [Cell(number, url)]))
+        lines.append(ChartLine(name or "未分類", [Cell(number, url)]))
     return lines

@@ -7,7 +7,7 @@ from functools import partial
 from django.db.models import Min, Model, Q, QuerySet
 
 from disclosures.models import Appeal, DisclosureRequest, Outcome, RequestCorrection
-from incidents.cases.rechecks import YEAR_REACHES
+from incidents.cases.reopened_duties import YEAR_REACHES
 from nerima_core.common import fiscal_year
 from nerima_core.history.rechecks.comparisons import NO_ROW, Reach, Recheck, with_earlier_states
 from nerima_privacy.reports import errata

@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 from tablib import Dataset
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.plausibility.kinds import Kind
+from nerima_core.common.plausibility.kinds import ValueKind
 from nerima_core.common.year_input import parse_year
 from nerima_core.exchange import registers
 from nerima_core.exchange.cells import Value, plain
@@ -18,10 +18,10 @@ from nerima_core.exchange.columns import Column, model_column
 from nerima_core.exchange.drafts import Draft, Remark
 from nerima_core.exchange.resources import RegisterResource, Step, no_step
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_privacy.reports.counts import parse_count
 from nerima_privacy.reports.models import CARRIED_FIGURES, AnnualReport, CarriedOverYear, ReportStatus
-from nerima_privacy.reports.services.moving_in import carried_over_faults
+from nerima_privacy.reports.services.carry_over import carried_over_faults
 
 CODE = "yearly_figures"
 YEAR = "年度"
@@ -33,7 +33,7 @@ Faults = dict[str, list[str]]
 class Count(Value):
     """件数・人数; an empty cell is no figure."""
 
-    kind = Kind.COUNT
+    kind = ValueKind.COUNT
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int | None:
         """The number."""
@@ -43,7 +43,7 @@ class Count(Value):
 class Year(Count):
     """年度, written as 「令和3年度」."""
 
-    kind = Kind.NAME
+    kind = ValueKind.NAME
     pattern = re.compile(r"\s*(?:(?:令和|平成|昭和|[RHSＲＨＳ])?\s*(?:\d+|元)\s*年度|[RHSＲＨＳ](?:\d+|元))\s*")
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int:

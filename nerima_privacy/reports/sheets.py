@@ -21,8 +21,8 @@ from incidents.publication import sheets as yearly_table
 from nerima_core.common import fiscal_year, regime
 from nerima_core.common.municipality import current
 from nerima_core.common.wareki import format_date
-from nerima_core.files import issued
-from nerima_core.organization import modules
+from nerima_core.files import issued_pdfs
+from nerima_core.organization import features
 from nerima_core.printing import output, pdf, sheets
 from nerima_core.printing.sheets import Sheet, register
 from nerima_privacy.reports import survey_coverage
@@ -69,12 +69,14 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
         "texts": dict(report.texts),
         "figures": figures,
         "appeals": _appeals(facts),
-        "tables": [_table(one) for one in comparing.tables(asked, None)] if asked and modules.is_on("requests") else [],
+        "tables": [_table(one) for one in comparing.tables(asked, None)]
+        if asked and features.is_on("requests")
+        else [],
         "remark": words.remark(asked) if asked else "",
-        "reviews": None if facts.reviews is None or not modules.is_on("reviews") else _reviews(facts.reviews),
+        "reviews": None if facts.reviews is None or not features.is_on("reviews") else _reviews(facts.reviews),
         "incidents": None if facts.incident_count is None else dict(facts.incidents),
         "note": report.remark,
-        **({"omitted": off} if (off := [key for key in SECTIONS if not modules.is_on(key)]) else {}),
+        **({"omitted": off} if (off := [key for key in SECTIONS if not features.is_on(key)]) else {}),
         # What was issued without this key keeps its sentences.
         **({"counts_unknown": True} if None in figures.values() else {}),
         **({"is_plain": True} if provenance.carried or None in figures.values() else {}),
@@ -303,4 +305,4 @@ def register_annual_report() -> None:
             bound=printed,
         )
     )
-    issued.register(CODE, issued_on=lambda report: report.issued_on)
+    issued_pdfs.register(CODE, issued_on=lambda report: report.issued_on)

@@ -14,15 +14,15 @@ from nerima_core.common import fiscal_year, publication
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.steps import awaits_request, request_step
-from nerima_core.organization import modules
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.organization import features
+from nerima_core.web.steps import Button, Step, StepLink
+from nerima_privacy.reports.carry_over_forms import DeclareRegistersForm, ReportFiguresForm
 from nerima_privacy.reports.checks import Check, mismatches, open_figures, unknown_figures
 from nerima_privacy.reports.facts import Facts
 from nerima_privacy.reports.models import AnnualReport, ReportedRegister
-from nerima_privacy.reports.moving_forms import DeclareRegistersForm, ReportFiguresForm
 from nerima_privacy.reports.provenance import register_of, section_of
 from nerima_privacy.reports.services.annual import PAPER_KIND, awaits_table, is_before_the_move, is_over_by
-from nerima_privacy.reports.services.moving_in import Completions
+from nerima_privacy.reports.services.carry_over import Completions
 
 ACTIONS = (
     "edit_annual_report",
@@ -60,7 +60,7 @@ class Preparation:
 
     def steps(self) -> list[Step]:
         """All of them; of an issued report only those that it had to take."""
-        table = [self._table()] if modules.is_on("incidents") else []
+        table = [self._table()] if features.is_on("incidents") else []
         if self.report.issued_on:
             note = f"{format_date(self.report.issued_on)}に発行。その後の変更は正誤に表示します。"
             return [self._year(), *table, Step(_ISSUE, done=True, note=note)]
@@ -91,7 +91,7 @@ class Preparation:
     def _registers(self) -> Step | None:
         """Publishing 表6 completes the incidents, and a carried-over total is not overruled by a declaration."""
         provenance, year = self.facts.provenance, self.facts.year
-        codes = (code for code in self.sheet.get("provisional", ()) if modules.is_on(section_of(code)))
+        codes = (code for code in self.sheet.get("provisional", ()) if features.is_on(section_of(code)))
         registers = set(map(register_of, codes)) - set(provenance.carried)
         pending = [one for one in ReportedRegister if one in registers and one != ReportedRegister.INCIDENTS]
         if not pending:
@@ -103,7 +103,7 @@ class Preparation:
         url = f"{reverse('declare_registers')}?year={year}"
         fields = DeclareRegistersForm.of(Completions.read()) | {one.value: year for one in pending}
         button = Button(f"{fiscal_year.label(year)}から登録完了", url, post=True, fields=fields)
-        return Step(title, optional=True, note=note, links=[Link("台帳ごとに設定", url)], button=button)
+        return Step(title, optional=True, note=note, links=[StepLink("台帳ごとに設定", url)], button=button)
 
     def _gaps(self) -> Step | None:
         persons, notes = self.facts.persons, []
@@ -113,22 +113,22 @@ class Preparation:
             notes.append(f"状況調査票が未提出の課があります（{persons.sheets - persons.submitted:,}課）。")
         if not notes:
             return None
-        links = [Link("状況調査", reverse("survey_list"))] if modules.is_on("survey_list") else []
+        links = [StepLink("状況調査", reverse("survey_list"))] if features.is_on("survey_list") else []
         links += self._figures_link()
         return Step("未登録の数の確認（任意）", optional=True, note="".join(notes), links=links)
 
-    def _figures_link(self) -> list[Link]:
+    def _figures_link(self) -> list[StepLink]:
         if not open_figures(self.facts, self.sheet):
             return []
         url = reverse("enter_report_figures", args=[self.facts.year])
-        return [Link("数を入力", url)] if self.is_over and "enter_report_figures" in self.may else []
+        return [StepLink("数を入力", url)] if self.is_over and "enter_report_figures" in self.may else []
 
     def _table(self) -> Step:
         year, published_on = self.facts.year, self.facts.table.issued_on
-        links = [Link("一覧の内容", f"{reverse('incident_year')}?year={year}")]
+        links = [StepLink("一覧の内容", f"{reverse('incident_year')}?year={year}")]
         if published_on:
             pending = publication.pending_note("public_incident_year", year)
-            links.append(Link("公表ページ", reverse("public_incident_year", args=[year])))
+            links.append(StepLink("公表ページ", reverse("public_incident_year", args=[year])))
             return Step(_TABLE, done=True, note=f"{format_date(published_on)}に公表{pending}", links=links)
         if self.report.issued_on or not awaits_table(self.facts):
             return self._no_table()
@@ -140,7 +140,7 @@ class Preparation:
         if cases and (found := obstacles(year, self.today)):
             shown = found[:_OBSTACLES_SHOWN]
             note = f"公表の前に{len(found):,}件の対応が必要です。" + "".join(one.words for one in shown if not one.url)
-            return Step(_TABLE, note=note, links=[*(Link(one.words, one.url) for one in shown if one.url), *links])
+            return Step(_TABLE, note=note, links=[*(StepLink(one.words, one.url) for one in shown if one.url), *links])
         following = reverse("issue_annual_report", args=[year]) if self.has_layout else self.report.get_absolute_url()
         button = Button(
             "事故の年度別一覧を公表",
@@ -168,7 +168,7 @@ class Preparation:
     def _sums(self) -> Step:
         if faults := mismatches(self.checks):
             note = f"{len(faults):,}件が一致しません。修正せずに発行する場合は、発行時に理由を入力します。"
-            return Step("検算", note=note, links=[Link("検算の結果", "#checks")])
+            return Step("検算", note=note, links=[StepLink("検算の結果", "#checks")])
         if not any(check.holds for check in self.checks):
             return Step("検算", unneeded=True, note="照合できる表がないため、検算していません。")
         rest = "「不明」の数は、検算していません。" if unknown_figures(self.facts, self.sheet) else ""

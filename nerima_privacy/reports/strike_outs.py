@@ -2,7 +2,7 @@
 
 from django.db.models import Q
 
-from nerima_core.history.dependants import Relation
+from nerima_core.history.related_objects import Relation
 from nerima_core.organization.strike_outs import StrikeOut
 from nerima_privacy.reports.models import CommissionMatter, VisitedDepartment, VisitFinding
 

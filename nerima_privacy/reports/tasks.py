@@ -7,10 +7,10 @@ from django.urls import reverse_lazy
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
-from nerima_core.history.memo import CONSTANT_TABLES
+from nerima_core.history.result_cache import CONSTANT_TABLES
 from nerima_core.organization.models import Ward
 from nerima_core.web.tasks import Calendar, Task, TaskSource, register
-from nerima_core.web.tasks.arrivals import latest
+from nerima_core.web.tasks.start_dates import latest
 from nerima_privacy.reports import errata
 from nerima_privacy.reports.corrections import corrections
 from nerima_privacy.reports.models import AnnualReport, CommissionMatter, Erratum, PresumedCompletion, VisitFinding

@@ -11,7 +11,7 @@ from incidents.models import Incident, YearlyTable
 from nerima_core.common import charts, fiscal_year
 from nerima_core.common.charts import Columns
 from nerima_core.common.wareki import FIRST_DAY
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_privacy.reports.facts import stocks
 from nerima_privacy.reports.models import CARRIED_FIGURES
 from nerima_privacy.reports.provenance import PROVISIONAL, Declarations, Provenance, section_of
@@ -64,7 +64,7 @@ def lines(years: Sequence[int], declarations: Declarations | None = None) -> lis
     found = _by_year(years, declarations or Declarations())
     compared = []
     for code in _COMPARED:
-        if modules.is_on(section_of(code)):
+        if features.is_on(section_of(code)):
             numbers = [year.number(code) for year in found]
             marks = [year.mark(code) for year in found]
             compared.append(Line(code, CARRIED_FIGURES[code], _UNITS[code], numbers, marks))

@@ -4,9 +4,9 @@ from django.urls import path
 
 from nerima_core.web.menu import in_menu
 from nerima_core.web.strike_outs import StrikeOutView
+from nerima_privacy.reports.commission_visits import views as visits
 from nerima_privacy.reports.strike_outs import MATTER
-from nerima_privacy.reports.views import annual, errata, matters, moving_in, pictures
-from nerima_privacy.reports.visits import views as visits
+from nerima_privacy.reports.views import annual, carry_over, errata, matters, pictures
 
 urlpatterns = [
     *in_menu(
@@ -14,10 +14,10 @@ urlpatterns = [
         path("", annual.annual_report, name="annual_report"),
         path("trends/", annual.annual_report_trends, name="annual_report_trends"),
         path("pictures/", pictures.annual_report_pictures, name="annual_report_pictures"),
-        path("carried-over/", moving_in.CarriedOverListView.as_view(), name="carried_over_list"),
-        path("carried-over/new/", moving_in.RecordCarriedOverView.as_view(), name="record_carried_over"),
-        path("carried-over/<int:pk>/edit/", moving_in.EditCarriedOverView.as_view(), name="edit_carried_over"),
-        path("registers/", moving_in.DeclareRegistersView.as_view(), name="declare_registers"),
+        path("carried-over/", carry_over.CarriedOverListView.as_view(), name="carried_over_list"),
+        path("carried-over/new/", carry_over.RecordCarriedOverView.as_view(), name="record_carried_over"),
+        path("carried-over/<int:pk>/edit/", carry_over.EditCarriedOverView.as_view(), name="edit_carried_over"),
+        path("registers/", carry_over.DeclareRegistersView.as_view(), name="declare_registers"),
         path("<int:year>.pdf", annual.print_annual_report, name="print_annual_report"),
         path("<int:year>.docx", annual.export_annual_report, name="export_annual_report"),
         path("<int:year>/edit/", annual.EditAnnualReportView.as_view(), name="edit_annual_report"),

@@ -92,7 +92,7 @@ MIDDLEWARE = [
     "registry.activities.middleware.RegistryMiddleware",
     "nerima_privacy.after_step.AfterStepMiddleware",
     "nerima_privacy.domain_errors.DomainErrorMiddleware",
-    "nerima_core.web.second_presses.SecondPressMiddleware",
+    "nerima_core.web.double_submit.SecondPressMiddleware",
     "nerima_core.exchange.slow_requests.SlowRequestMiddleware",
     "axes.middleware.AxesMiddleware",
 ]

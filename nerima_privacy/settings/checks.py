@@ -121,10 +121,10 @@ def installation_refusals() -> Iterator[str]:
 
 def _database_refusals(*, will_migrate: bool = False) -> list[str]:
     """Tables that do not fit the program, or keys of another ward."""
-    from nerima_core.common import newer
+    from nerima_core.common import schema_version
     from nerima_core.history import keys
 
-    return newer.refusals(will_migrate=will_migrate) or keys.problems()
+    return schema_version.refusals(will_migrate=will_migrate) or keys.problems()
 
 
 @cache  # the server asks before it starts, and again when it loads the application
@@ -198,7 +198,7 @@ def refuse_missing_packages() -> None:
 
 def refuse_unsafe_start() -> None:
     """起動の検査: the settings, and then what database and files tell; on one's own machine only the tables."""
-    from nerima_core.common import newer
+    from nerima_core.common import schema_version
 
     refuse_unsafe_settings()
     if is_production():
@@ -206,7 +206,7 @@ def refuse_unsafe_start() -> None:
         if not refusals:
             note_keys()
     else:
-        refusals = newer.refusals()
+        refusals = schema_version.refusals()
     close_connections()
     _refuse(refusals)
 

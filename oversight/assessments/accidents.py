@@ -11,7 +11,7 @@ from datetime import date
 from django.db.models import OuterRef, Prefetch, Q, QuerySet, Subquery
 
 from incidents.cases.repeats import months_before
-from incidents.duties.holders import holders_of
+from incidents.duties.responsible_organs import holders_of
 from incidents.duties.severity import CERTAIN_CODES, HEAD_CODES, UNKNOWN_DATA, Severity, severity_of
 from incidents.models import ActorKind, Counted, DutyAnswer, DutyReply, Incident, Quantity
 from incidents.models.incidents import MY_NUMBER_OR_SERIOUS
@@ -22,7 +22,8 @@ from nerima_core.common.wareki import BLANK, PartialDate
 class Accident:
     """重大事故, or (`is_settled` false) a case of which the log does not say yet whether it is one.
 
-    `organs`: the 実施機関 that hold its data (`incidents.duties.holders.organ_key`); empty where none is known.
+    `organs`: the 実施機関 that hold its data (`incidents.duties.responsible_organs.organ_key`); empty where none is
+    known.
     `is_recent`: it occurred or became known within the year. `is_of_my_number`: false while even that is open.
     """
 

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from django.db import models
 
 from incidents.cases.repeats import months_before
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.common.wareki import format_date
 from oversight.assessments.accidents import Accident
 from oversight.assessments.models import STEPS, AssessedWork, Assessment, AssessmentPolicy, Occasion, YearlyLook
@@ -91,7 +91,7 @@ def points_of(facts: Facts, day: date) -> list[Point]:
     ended_on = facts.work.ended_on
     if ended_on is not None and ended_on <= day:
         found = _after_the_end(facts.work, ended_on, day)
-    elif facts.threshold.level == Level.NONE and facts.running is None:
+    elif facts.threshold.level == AssessmentLevel.NONE and facts.running is None:
         found = []
     else:
         rounds = _assessment(facts, day)
@@ -134,12 +134,12 @@ def _assessment(facts: Facts, day: date) -> list[Point]:
     level = facts.threshold.level
     if facts.running is not None:
         return _running(facts, facts.running, day)
-    if level is not None and level > (last.level if last else Level.NONE):
+    if level is not None and level > (last.level if last else AssessmentLevel.NONE):
         return [_to_assess(facts, last, level)]
     return _renewal(last)
 
 
-def _to_assess(facts: Facts, last: Assessment | None, level: Level) -> Point:
+def _to_assess(facts: Facts, last: Assessment | None, level: AssessmentLevel) -> Point:
     kind, held_from = PointKind.ASSESS, facts.work.held_from
     name = Assessment(level=level).get_level_display()
     if last is not None:

@@ -6,8 +6,8 @@ from itertools import takewhile
 
 from django.db.models import Exists, Q, QuerySet
 
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.protection import Level
 from nerima_core.common.wareki import format_date
 from oversight.assessments.models import LEAST_HEARING, LEVELS, STEPS, Assessment, AssessmentPolicy, Occasion
 
@@ -27,9 +27,9 @@ REVIEW = Step("reviewed_on", "第三者点検", "review_assessment", "規則第7
 REVIEW_BY_POLICY = Step("reviewed_on", "第三者点検", "review_assessment", localize_lazy("区の方針"))
 # 提出 and 公表 of each level, and of a correction.
 _ARTICLES = {
-    Level.BASIC: ("規則第5条", "規則第5条"),
-    Level.PRIORITY: ("規則第6条", "規則第6条"),
-    Level.ALL: ("規則第7条第5項", "規則第7条第6項"),
+    AssessmentLevel.BASIC: ("規則第5条", "規則第5条"),
+    AssessmentLevel.PRIORITY: ("規則第6条", "規則第6条"),
+    AssessmentLevel.ALL: ("規則第7条第5項", "規則第7条第6項"),
 }
 _CORRECTION = ("規則第14条", "規則第14条")
 # The days that each step is given after the one before it. They are a 目安, and no rule of law.
@@ -38,7 +38,7 @@ _DAYS_FOR = {"heard_until": 7, "reviewed_on": 21, "submitted_on": 14, "published
 
 def steps_of(assessment: Assessment, policy: AssessmentPolicy | None) -> list[Step]:
     """What follows the しきい値判断; a correction goes out as it is."""
-    level = Level(assessment.level)
+    level = AssessmentLevel(assessment.level)
     is_correction = assessment.occasion == Occasion.CORRECTION
     submission, publication = _CORRECTION if is_correction else _ARTICLES[level]
     ending = [
@@ -47,9 +47,9 @@ def steps_of(assessment: Assessment, policy: AssessmentPolicy | None) -> list[St
     ]
     if is_correction:
         return ending
-    if level == Level.ALL:
+    if level == AssessmentLevel.ALL:
         return [HEARING, REVIEW, *ending]
-    if level == Level.PRIORITY and policy is not None and policy.reviews_priority:
+    if level == AssessmentLevel.PRIORITY and policy is not None and policy.reviews_priority:
         return [REVIEW_BY_POLICY, *ending]
     return ending
 
@@ -65,9 +65,11 @@ def next_step(assessment: Assessment, policy: AssessmentPolicy | None, today: da
 
 def to_review(day: date) -> QuerySet[Assessment]:
     """The rounds whose 第三者点検 can be arranged: the hearing's days are set, if there is one."""
-    by_policy = Q(Exists(AssessmentPolicy.objects.as_of(day).filter(reviews_priority=True)), level=Level.PRIORITY)
+    by_policy = Q(
+        Exists(AssessmentPolicy.objects.as_of(day).filter(reviews_priority=True)), level=AssessmentLevel.PRIORITY
+    )
     rows = Assessment.objects.running().filter(reviewed_on=None).exclude(occasion=Occasion.CORRECTION)
-    return rows.filter(by_policy | Q(level=Level.ALL, heard_until__isnull=False))
+    return rows.filter(by_policy | Q(level=AssessmentLevel.ALL, heard_until__isnull=False))
 
 
 def least_hearing_days(policy: AssessmentPolicy | None) -> int:
@@ -114,8 +116,8 @@ def misfit(row: Assessment, policy: AssessmentPolicy | None, publish_by: date | 
 
 def sheet_levels(assessment: Assessment) -> list[int]:
     """The 評価書 that its submission takes: a 基礎項目評価書 goes with each of the others, but for a correction."""
-    is_alone = assessment.level == Level.BASIC or assessment.occasion == Occasion.CORRECTION
-    return [assessment.level] if is_alone else [assessment.level, Level.BASIC]
+    is_alone = assessment.level == AssessmentLevel.BASIC or assessment.occasion == Occasion.CORRECTION
+    return [assessment.level] if is_alone else [assessment.level, AssessmentLevel.BASIC]
 
 
 def missing_sheets(assessment: Assessment) -> list[int]:
@@ -126,7 +128,7 @@ def missing_sheets(assessment: Assessment) -> list[int]:
 
 def sheet_name(level: int) -> str:
     """「全項目評価書」."""
-    return f"{LEVELS[Level(level)]}評価書"
+    return f"{LEVELS[AssessmentLevel(level)]}評価書"
 
 
 def missing_before(assessment: Assessment, field: str, policy: AssessmentPolicy | None, on: date) -> list[str]:

@@ -7,8 +7,8 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef, Prefetch, QuerySet, Subquery
 
-from incidents.duties.holders import organ_key
-from nerima_core.common.protection import Level
+from incidents.duties.responsible_organs import organ_key
+from nerima_core.common.assessment_rules import AssessmentLevel
 from oversight.assessments.accidents import Accident, accidents_until
 from oversight.assessments.models import (
     AssessedWork,
@@ -91,7 +91,7 @@ def standings(works: QuerySet[AssessedWork], day: date) -> list[Standing]:
     sheets = AssessmentSheet.objects.standing().filter(assessment=OuterRef("pk"))
     rounds = Assessment.objects.standing().annotate(
         has_sheet=Exists(sheets.filter(level=OuterRef("level"))),
-        has_basic_sheet=Exists(sheets.filter(level=Level.BASIC)),
+        has_basic_sheet=Exists(sheets.filter(level=AssessmentLevel.BASIC)),
         **{name: value for read in REVIEW_MEETINGS for name, value in read().items()},
     )
     rows = _with_last_counts(works, day).prefetch_related(

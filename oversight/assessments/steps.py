@@ -6,10 +6,10 @@ from datetime import date
 
 from django.urls import reverse
 
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.common.municipality import localize
-from nerima_core.common.protection import Level
 from nerima_core.common.wareki import format_date
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.web.steps import Button, Step, StepLink
 from oversight.assessments import procedure
 from oversight.assessments.models import Assessment, Occasion
 from oversight.assessments.points import Point, PointKind
@@ -37,7 +37,7 @@ GO_ON = "go_on"  # in a form's URL: after saving, open the form of the next step
 
 
 @dataclass(frozen=True)
-class Progress:
+class AssessmentProgress:
     """How far a 事務 is today; `may` holds what the user may do with it."""
 
     standing: Standing
@@ -76,7 +76,7 @@ class Progress:
             return [step, *self._coming(due)]
         if standing.newest:
             return [_judged(standing.newest), *self._past(standing.newest)]
-        if level == Level.NONE:
+        if level == AssessmentLevel.NONE:
             links = self._link("start_assessment", "任意で評価を実施")
             return [Step("評価の実施", unneeded=True, note=standing.threshold.words, links=links)]
         return [Step(_JUDGEMENT, note="人数の入力後に、評価の種類と以後の手順が決まります。")]
@@ -128,7 +128,7 @@ class Progress:
             if is_next and row.heard_from and not row.shown:
                 note += f"。{NOT_POSTED}"
                 if post := self._button("show_assessment", "意見募集を掲載", row.pk):
-                    links.append(Link(post.label, post.url))
+                    links.append(StepLink(post.label, post.url))
             return Step(one.label, done=not is_next, note=note, links=links)
         missing = procedure.missing_before(row, one.field, self.standing.policy, self.today)
         if one.field == "reviewed_on" and (row.heard_until or not missing):
@@ -158,11 +158,13 @@ class Progress:
         url = reverse("bring_matter" if fits else "create_meeting", query={"matter": f"assessment-{row.pk}"})
         if row.last_meeting_day or not can_enter:
             return Step(one.label, note=str(one.citation), links=typed, button=Button(_TO_AGENDA, url))
-        return Step(one.label, note=str(one.citation), links=[Link(_TO_AGENDA, url)], button=self._button(one.action))
+        return Step(
+            one.label, note=str(one.citation), links=[StepLink(_TO_AGENDA, url)], button=self._button(one.action)
+        )
 
     def _point(self, point: Point, title: str = "") -> Step:
         """A point that does not press yet never takes the primary button."""
-        links = [Link("該当する事故", "#accidents")] if point.kind == PointKind.ACCIDENT else []
+        links = [StepLink("該当する事故", "#accidents")] if point.kind == PointKind.ACCIDENT else []
         button = self._button(point.action)
         if button and point.action == "start_assessment":
             button = self._start(point, button)
@@ -188,8 +190,8 @@ class Progress:
             return None
         return Button(label or _BUTTONS[action], reverse(action, args=[self.standing.work.pk, *more], query=query))
 
-    def _link(self, action: str, label: str) -> list[Link]:
-        return [Link(label, reverse(action, args=[self.standing.work.pk]))] if action in self.may else []
+    def _link(self, action: str, label: str) -> list[StepLink]:
+        return [StepLink(label, reverse(action, args=[self.standing.work.pk]))] if action in self.may else []
 
 
 def _judged(row: Assessment) -> Step:

@@ -12,20 +12,20 @@ from nerima_core.common.wareki import format_date
 from nerima_core.files.gate.models import Interim
 from nerima_core.files.gate.queries import HELD, clearance_of
 from nerima_core.files.models import ExposureReview
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.charge_holders import staffed
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions.assessments import ASSESSMENTS
-from nerima_core.web.steps import Step, awaited, current
+from nerima_core.web.steps import Step, blocking_step, current_step
 from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, department_names, register
-from nerima_core.web.tasks.arrivals import first_written, last_written, latest, local_day
+from nerima_core.web.tasks.fallback_assignees import IN_ITS_PLACE
 from nerima_core.web.tasks.keys import case_key_of
 from nerima_core.web.tasks.sources import WEEK
-from nerima_core.web.tasks.unattended import IN_ITS_PLACE
+from nerima_core.web.tasks.start_dates import first_written, last_written, latest, local_day
 from oversight.assessments.models import AssessedWork, Assessment, AssessmentSheet, Occasion, WorkDepartment
 from oversight.assessments.points import PointKind
 from oversight.assessments.standing import Standing, by_urgency, standings
-from oversight.assessments.steps import NOT_POSTED, Progress
+from oversight.assessments.steps import NOT_POSTED, AssessmentProgress
 
 _OF_THE_OFFICE = {"review_assessment", "submit_assessment", "publish_assessment"}
 _OWED_AT_ONCE = {PointKind.ASSESS, PointKind.CORRECT, PointKind.ACCIDENT, PointKind.END}
@@ -59,8 +59,12 @@ class Assessments(TaskSource):
 
     def task(self, row: Standing) -> Task:
         point, may = row.points[0], {action for action in (*ASSESSMENTS, "bring_matter") if self.may([action])}
-        steps = Progress(row, may, self.day).steps()
-        step = current(one for one in steps if one.code in _OF_THE_OFFICE) or current(steps) or awaited(steps)
+        steps = AssessmentProgress(row, may, self.day).steps()
+        step = (
+            current_step(one for one in steps if one.code in _OF_THE_OFFICE)
+            or current_step(steps)
+            or blocking_step(steps)
+        )
         # The words of a running round may name a later step.
         duty = row.running.kind_words if row.running and point.kind == PointKind.STEP else point.words
         words = [row.departments, duty, f"つぎの処理：{step.title}" if step else "", point.warning]
@@ -177,7 +181,7 @@ class WorksWithoutActivity(TaskSource):
     detail = "未登録の業務は、先にホームの「個人情報を扱う業務を始める」から、ファイルとともに登録します。"
 
     def is_offered(self) -> bool:
-        return modules.is_on("activities") and super().is_offered()
+        return features.is_on("activities") and super().is_offered()
 
     def rows(self) -> QuerySet:
         begun = Assessment.objects.standing().filter(occasion=Occasion.FIRST, is_taken_over=False)

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
+from nerima_core.common.assessment_rules import AssessmentLevel, Duty, duty
 from nerima_core.common.municipality import localize
-from nerima_core.common.protection import Duty, Level, duty
 from nerima_core.common.wareki import format_date
 from oversight.assessments.models import AssessmentPolicy, Counted, Exemption, WorkFile
 
@@ -30,7 +30,7 @@ class Threshold:
     handlers: Count | None
     has_accident: bool
     duty: Duty | None
-    level: Level | None
+    level: AssessmentLevel | None
     more: str = ""
 
     @property
@@ -60,14 +60,14 @@ def judge(
     persons = _persons(own, files)
     if exemption:
         kind = Exemption(exemption)
-        found = Duty(Level.NONE, kind.article, str(kind.label))
-        return Threshold(persons, handlers, has_accident, found, Level.NONE)
+        found = Duty(AssessmentLevel.NONE, kind.article, str(kind.label))
+        return Threshold(persons, handlers, has_accident, found, AssessmentLevel.NONE)
     if persons is None or handlers is None:
         return Threshold(persons, handlers, has_accident, None, None)
     found = duty(persons.number, handlers.number, has_accident)
-    if found.level == Level.PRIORITY and policy is not None and policy.raises_priority:
+    if found.level == AssessmentLevel.PRIORITY and policy is not None and policy.raises_priority:
         more = localize("区の方針により、全項目評価を行います") + f"（{policy.basis}）。"
-        return Threshold(persons, handlers, has_accident, found, Level.ALL, more)
+        return Threshold(persons, handlers, has_accident, found, AssessmentLevel.ALL, more)
     return Threshold(persons, handlers, has_accident, found, found.level)
 
 

@@ -11,7 +11,7 @@ class AuditsConfig(AppConfig):
     def ready(self) -> None:
         from disclosures.models import Erasure
         from nerima_core.dispatches import kinds
-        from nerima_core.files import issued
+        from nerima_core.files import issued_pdfs
         from nerima_core.history.signals import rows_written
         from nerima_core.notices import hourly, housekeeping, jobs, nightly
         from nerima_core.notices.workers import ticker
@@ -43,7 +43,7 @@ class AuditsConfig(AppConfig):
         documents.register(TRAINING_DOCUMENTS)
         register_shares()
         sheets.register(AUDIT_PAPER_SHEET)
-        issued.register_stored(AUDIT_PAPER_SHEET.code, file=lambda paper: paper.file)
+        issued_pdfs.register_stored(AUDIT_PAPER_SHEET.code, file=lambda paper: paper.file)
         kinds.register(AuditPapers())
         disposal_kinds.register(AUDITS)
         post_migrate.connect(after_migrate, sender=self)

@@ -10,7 +10,7 @@ from datetime import date
 from typing import Any
 
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.demo import read_fixture, write
 from oversight.audits.models import Audit, AuditItem, Auditor, AuditPaper, AuditStatus, TrainingKind, WatchPolicy

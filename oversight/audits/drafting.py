@@ -5,8 +5,8 @@ from typing import Any
 
 from nerima_core.common import municipality
 from nerima_core.common.wareki import format_date
-from nerima_core.printing.prose.cleaning import BAR
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.paste_cleanup import BAR
+from nerima_core.printing.prose.placeholders import TO_FILL
 from oversight.audits.models import Audit, AuditFinding, AuditItem, AuditStatus, FindingStatus
 
 Wording = Mapping[str, Any]

@@ -6,7 +6,7 @@ from datetime import date
 from django.db.models import Model, OuterRef, QuerySet, Subquery
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import Department, Succession, User
 from nerima_core.organization.models.walking import reached
 

@@ -8,9 +8,9 @@ from nerima_core.common import municipality
 from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
 from nerima_core.dispatches.models import AUDIT, Dispatch, Way
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.rows import of_draft
-from nerima_core.history.facts import ChangedFact, Fact
-from nerima_core.history.writing import Actor
+from nerima_core.dispatches.services.locks import dispatch_for_draft
+from nerima_core.history.fact_snapshots import ChangedFact, Fact
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import User
 from nerima_core.organization.municipality import organ_name
 from nerima_core.organization.paper_approvals import entered_on
@@ -60,7 +60,7 @@ class AuditPapers(PaperKind):
         return renamed + super().changes(row, dispatch)
 
     def take_facts(self, row: AuditPaper, on: date, actor: Actor) -> None:
-        services.take_facts(row, of_draft(self, row).made_from, actor)
+        services.take_facts(row, dispatch_for_draft(self, row).made_from, actor)
 
     def set_day(self, row: AuditPaper, day: date) -> None:
         row.paper_day = day

@@ -4,7 +4,7 @@ from datetime import date
 from enum import Enum, auto
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role, User
 from oversight.audits.independence import same_work

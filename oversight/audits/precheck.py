@@ -1,6 +1,6 @@
 """監査の事前点検: what the ward's own registers say about a department on a day, for each 監査項目.
 
-The rules of `registry.misfits` say what no longer fits; what only an audit asks is here. The queries do not grow
+The rules of `registry.consistency` say what no longer fits; what only an audit asks is here. The queries do not grow
 with the rows.
 
 What happened in the year before the day is asked where a fault leaves no row in force: a period that ran out, a
@@ -20,13 +20,13 @@ from incidents.duties.standing import duties_of_all, may_owe
 from incidents.models import ActorKind, Incident
 from nerima_core.common import regime
 from nerima_core.common.wareki import FIRST_DAY, format_date
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
 from oversight.audits.independence import same_work
 from oversight.audits.models import AuditItem, Register, Training
-from registry.activities.misfits import queries
-from registry.activities.misfits.rules import Misfit
+from registry.activities.consistency import queries
+from registry.activities.consistency.rules import Inconsistency
 from registry.file_register import duties
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.publication import Outcome
@@ -101,7 +101,7 @@ def precheck(department: Department, day: date, reader: Actor, items: Iterable[A
     return [_checked(item, about, misfits) for item in items]
 
 
-def _checked(item: AuditItem, about: About, misfits: Sequence[Misfit]) -> Checked:
+def _checked(item: AuditItem, about: About, misfits: Sequence[Inconsistency]) -> Checked:
     # An item worded under the ordinance asks about the procedure alone, not about supervision.
     supervises = bool(item.valid_from and is_under_act(item.valid_from))
     asked = [one for one in misfits if supervises or not one.rule.is_supervision]
@@ -115,7 +115,7 @@ def _checked(item: AuditItem, about: About, misfits: Sequence[Misfit]) -> Checke
     return Checked(item, faults, [_fault(one) for one in its if one.dismissal], notes)
 
 
-def _fault(misfit: Misfit) -> Fault:
+def _fault(misfit: Inconsistency) -> Fault:
     if not misfit.is_visible:
         return Fault(misfit.rule.noun, misfit.words, "")
     reason = f"対応不要とした理由：{misfit.dismissal.reason}" if misfit.dismissal else ""

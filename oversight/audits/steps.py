@@ -13,14 +13,14 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.steps import UNDER_WAY, paper_step
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.web.steps import Button, Step, StepLink
 from oversight.audits.independence import OwnDepartment
 from oversight.audits.models import Audit, AuditFinding, Auditor, AuditPaper, AuditStatus, FindingStatus
 from oversight.audits.services.results import Gaps, gaps_of, require_independent_team
 
 
 @dataclass(frozen=True)
-class Progress:
+class AuditProgress:
     """How far an audit is; `may` holds what `user` may do with it."""
 
     audit: Audit
@@ -67,9 +67,9 @@ class Progress:
         )
         return Step(title, note=note, button=button)
 
-    def _precheck(self) -> Link:
+    def _precheck(self) -> StepLink:
         query = f"?as_of={format_date(self.audit.held_on, 'short')}" if self.audit.held_on else ""
-        return Link("事前点検", reverse("audit_precheck", args=[self.audit.pk]) + query)
+        return StepLink("事前点検", reverse("audit_precheck", args=[self.audit.pk]) + query)
 
     def _awaited_result(self) -> Step:
         note = "結果、所見および指摘事項は、確定の後に表示します。"
@@ -99,7 +99,7 @@ class Progress:
         if gaps.contradicted:
             marks = "、".join(item.mark for item in gaps.contradicted)
             note = f"指摘事項のある監査項目（{marks}）は、結果を「行っていない」にするか、指摘事項を見直してください。"
-            links = [Link("指摘事項", "#findings")]
+            links = [StepLink("指摘事項", "#findings")]
             return Step(title, note=note, links=links, button=self._button("answer_audit", "結果を編集"))
         if not self.audit.held_on or gaps.unanswered:
             return Step(title, note="「行っていない」の監査項目がある場合に登録します。")
@@ -116,13 +116,13 @@ class Progress:
         try:
             require_independent_team(self.audit)
         except OwnDepartment as refusal:
-            return Step(title, note=str(refusal), links=[Link("監査員", "#team")])
+            return Step(title, note=str(refusal), links=[StepLink("監査員", "#team")])
         if "settle_audit" not in self.may:
             return Step(title, note=localize("情報公開課または監査の担当（監査対象の課の職員を除く）が確定します。"))
         button = Button("結果を確定", reverse("settle_audit", args=[self.audit.pk]), post=True)
         note, undated = "確定すると、監査対象の課に通知します。", [one for one in self.findings if not one.due_on]
         note += f"改善の期限がない指摘事項が{len(undated)}件あります。" if undated else ""
-        links = [Link("期限を入力", reverse("edit_finding", args=[one.pk])) for one in undated[:1]]
+        links = [StepLink("期限を入力", reverse("edit_finding", args=[one.pk])) for one in undated[:1]]
         return Step(title, note=note, links=links, button=button)
 
     def _follow_up(self) -> Step:
@@ -142,7 +142,7 @@ class Progress:
             button = Button("改善を報告", reverse("report_improvement", args=[waiting[0].pk]))
         note = f"監査対象の課の報告待ち{len(waiting)}件、確認待ち{len(reported)}件"
         due = min((one.due_on for one in waiting if one.due_on), default=None)
-        return Step(title, note=note, links=[Link("指摘事項", "#findings")], button=button, due=due)
+        return Step(title, note=note, links=[StepLink("指摘事項", "#findings")], button=button, due=due)
 
     def _is_audited(self) -> bool:
         """The office may report for a department too, but that is not its next step."""
@@ -159,7 +159,7 @@ class Progress:
             shown = {"paper": "資料", "url": paper.get_absolute_url(), "issue_url": url}
             return paper_step(Step(title, optional=True), paper.stage, paper.dispatch_key, **shown)
         if paper is not None and paper.status == PaperStatus.ISSUED:
-            return Step(title, done=True, links=[Link(f"{audit.year_label}の資料", paper.get_absolute_url())])
+            return Step(title, done=True, links=[StepLink(f"{audit.year_label}の資料", paper.get_absolute_url())])
         if not self.is_settled:
             return Step(title, optional=True, note="結果の確定後に作成します。")
         if paper is not None:
@@ -172,5 +172,5 @@ class Progress:
     def _button(self, action: str, label: str, query: str = "") -> Button | None:
         return Button(label, reverse(action, args=[self.audit.pk]) + query) if action in self.may else None
 
-    def _link(self, action: str, label: str) -> list[Link]:
-        return [Link(label, reverse(action, args=[self.audit.pk]))] if action in self.may else []
+    def _link(self, action: str, label: str) -> list[StepLink]:
+        return [StepLink(label, reverse(action, args=[self.audit.pk]))] if action in self.may else []

@@ -6,9 +6,9 @@ from typing import Any
 from django.db import DEFAULT_DB_ALIAS
 from django.utils import timezone
 
-from nerima_core.common import newer
+from nerima_core.common import schema_version
 from nerima_core.history.keys import WrongKeys
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.search import writing
 from oversight.audits.models import Audit, AuditStatus
 from oversight.audits.search import AUDIT
@@ -19,7 +19,7 @@ logger = logging.getLogger("audits.upgrading")
 
 def after_migrate(using: str, **kwargs: Any) -> None:
     """Receiver of `post_migrate`; does nothing before the last migration is applied."""
-    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+    if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     # Earlier releases let the audited 課 find a result that was not settled.
     writing.renew_stored(AUDIT, Audit.objects.exclude(status=AuditStatus.SETTLED).values("pk"))

@@ -9,7 +9,7 @@ class ComplaintsConfig(AppConfig):
     verbose_name = "苦情"
 
     def ready(self) -> None:
-        from incidents.cases.origins import ORIGINS, Origin
+        from incidents.cases.source_cases import ORIGINS, Origin
         from nerima_core.organization import reassignment
         from oversight.complaints.models import Complaint, ComplaintReferral, ComplaintStatus
         from oversight.complaints.retention import register_complaints

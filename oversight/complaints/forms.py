@@ -7,9 +7,9 @@ from django import forms
 from django.utils import timezone
 
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.values.dates import Side
+from nerima_core.common.values.dates import DateDirection
 from nerima_core.organization.models import Department
-from nerima_core.web.forms import CaseForm, area, day_box
+from nerima_core.web.forms import TwoColumnForm, date_field, textarea_widget
 from oversight.complaints.models import LONGEST, PERSON, Channel, Complaint, ComplaintReferral, Result, Topic
 from oversight.complaints.services import FACTS
 
@@ -21,23 +21,23 @@ _FOLLOW_UP = (
 
 
 def _day(label: str) -> WholeDateField:
-    return day_box(label, initial=timezone.localdate, side=Side.PAST)
+    return date_field(label, initial=timezone.localdate, side=DateDirection.PAST)
 
 
-class _Person(CaseForm):
+class _Person(TwoColumnForm):
     name = forms.CharField(label="申出者の氏名", max_length=200, required=False, help_text="匿名の場合は空欄にします。")
     address = forms.CharField(label="住所・メールアドレス", max_length=400, required=False)
     phone = forms.CharField(label="電話番号", max_length=200, required=False)
 
 
-class _Facts(CaseForm):
+class _Facts(TwoColumnForm):
     received_on = _day("受付日")
     channel = forms.ChoiceField(label="受付方法", choices=[_CHOOSE, *Channel.choices])
     topic = forms.ChoiceField(label="区分", choices=[_CHOOSE, *Topic.choices])
     department: forms.Field = forms.ModelChoiceField(
         label="所管課", queryset=None, required=False, empty_label="特定しない"
     )
-    text = forms.CharField(label="苦情の内容", max_length=LONGEST, widget=area(6))
+    text = forms.CharField(label="苦情の内容", max_length=LONGEST, widget=textarea_widget(6))
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -60,7 +60,7 @@ class EditForm(_Facts):
     text = forms.CharField(
         label="苦情の内容",
         max_length=LONGEST,
-        widget=area(6),
+        widget=textarea_widget(6),
         help_text="照会中の課には反映されません。課にも伝える場合は、照会を取り消して再度照会してください。",
     )
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -78,30 +78,30 @@ class ComplainantForm(_Person):
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
 
-class LookForm(CaseForm):
+class LookForm(TwoColumnForm):
     """申出者の表示."""
 
     purpose = forms.CharField(label="目的", max_length=200, help_text="例：回答の連絡。閲覧履歴に残ります。")
 
 
-class NoteForm(CaseForm):
+class NoteForm(TwoColumnForm):
     """経過の追加."""
 
     noted_on = _day("対応した日")
-    text = forms.CharField(label="経過", max_length=LONGEST, widget=area(5))
+    text = forms.CharField(label="経過", max_length=LONGEST, widget=textarea_widget(5))
 
 
-class ReferForm(CaseForm):
+class ReferForm(TwoColumnForm):
     """所管課への照会."""
 
     department: forms.Field = forms.ModelChoiceField(label="照会先の課", queryset=None, empty_label=_CHOOSE[1])
     text = forms.CharField(
         label="課に伝える内容",
         max_length=LONGEST,
-        widget=area(6),
+        widget=textarea_widget(6),
         help_text="課には、この欄のみ表示されます。申出者の氏名など、申出者が分かる記述は削除してください。",
     )
-    due_on = day_box("回答期限", initial=lambda: timezone.localdate() + timedelta(days=7))
+    due_on = date_field("回答期限", initial=lambda: timezone.localdate() + timedelta(days=7))
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -114,10 +114,10 @@ class ReferForm(CaseForm):
         return {"department": row.department_id, "text": row.opened("text")}
 
 
-class ReferralAnswerForm(CaseForm):
+class ReferralAnswerForm(TwoColumnForm):
     """課の回答."""
 
-    answer = forms.CharField(label="確認した事実と対応", max_length=LONGEST, widget=area(6))
+    answer = forms.CharField(label="確認した事実と対応", max_length=LONGEST, widget=textarea_widget(6))
 
     @staticmethod
     def of(row: ComplaintReferral) -> dict[str, Any]:
@@ -125,12 +125,12 @@ class ReferralAnswerForm(CaseForm):
         return {"answer": row.opened("answer")}
 
 
-class AnswerForm(CaseForm):
+class AnswerForm(TwoColumnForm):
     """回答の登録."""
 
     closed_on = _day("回答した日")
     result = forms.ChoiceField(label="結果", choices=[_CHOOSE, *Result.choices], help_text=_FOLLOW_UP)
-    answer = forms.CharField(label="回答の内容", max_length=LONGEST, widget=area(6), required=False)
+    answer = forms.CharField(label="回答の内容", max_length=LONGEST, widget=textarea_widget(6), required=False)
     optional_notes = {"answer": "回答なしの場合を除き必須"}
 
     @staticmethod

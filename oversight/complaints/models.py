@@ -7,12 +7,12 @@ from django.db.models import F, Q
 
 from incidents.models import Incident, IncidentStatus
 from nerima_core.common import fiscal_year
-from nerima_core.common.pages import HasPage
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import StandingQuerySet
 from nerima_core.history.sealed import HoldsSealed, SealedField
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 from registry.records.models.proposals import ShownState
@@ -143,7 +143,7 @@ class Complaint(CountedSaves, HoldsSealed, TrackedModel, HasPage):
         return Complaint.objects.filter(OPEN_LEAK, pk=self.pk).exists()
 
 
-class ReferralQuerySet(StandingQuerySet):
+class ReferralQuerySet(SoftDeleteQuerySet):
     """Reads of the referrals."""
 
     def waiting(self) -> Self:

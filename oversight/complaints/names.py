@@ -4,7 +4,7 @@ import re
 
 from django.core.exceptions import ValidationError
 
-from disclosures.requesters.services import spellings
+from disclosures.requesters.services import name_patterns
 from disclosures.requesters.services.names import names_somebody
 from oversight.complaints.models import PERSON, Complaint
 
@@ -14,7 +14,7 @@ def refuse_name(complaint: Complaint, field: str, text: str) -> None:
     words: set[str] = set()
     for tokens in complaint.history.order_by().values_list(*PERSON).distinct():
         person = {name: complaint.key.decrypt(token) for name, token in zip(PERSON, tokens, strict=True) if token}
-        words.update(spellings.patterns(person, spellings.Parts.WORDS))
+        words.update(name_patterns.patterns(person, name_patterns.Parts.WORDS))
     if words and names_somebody(re.compile("|".join(sorted(words))), text):
         raise ValidationError(
             {

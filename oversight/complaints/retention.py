@@ -8,7 +8,7 @@ from django.db.models import Q
 from django.db.models.signals import pre_save
 from django.utils import timezone
 
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from oversight.complaints.models import PERSON, Complaint, ComplaintStatus
 from oversight.complaints.names import refuse_name
 from registry.disposal import kinds

@@ -19,10 +19,10 @@ from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.links import Link
 from nerima_core.history.sealed import STAND_IN
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department, Ward
 from oversight.complaints.models import (
     PERSON,
@@ -57,7 +57,7 @@ def receive_complaint(*, values: Mapping[str, Any], on: date, actor: Actor) -> C
 @transaction.atomic
 def edit_complaint(complaint: Complaint, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor) -> Complaint:
     """苦情の編集: `values` by FACTS and `text`; the number stays. Raises StaleEdit, ValidationError."""
-    row = locked(complaint, actor, "edit_complaint", ["key"])
+    row = lock_and_authorize(complaint, actor, "edit_complaint", ["key"])
     row.check_lock(lock)
     _require_past(on, received_on=values["received_on"])
     if fiscal_year.of(values["received_on"]) != row.fiscal_year:
@@ -74,7 +74,7 @@ def edit_complaint(complaint: Complaint, *, values: Mapping[str, Any], lock: int
 @transaction.atomic
 def look_at_complainant(complaint: Complaint, *, purpose: str, actor: Actor) -> dict[str, str]:
     """申出者の閲覧: PERSON in clear; the look is logged with its purpose. Raises ValidationError."""
-    row = locked(complaint, actor, "look_at_complainant", ["key"])
+    row = lock_and_authorize(complaint, actor, "look_at_complainant", ["key"])
     if not purpose.strip():
         raise ValidationError({"purpose": "目的を入力してください。"})
     refuse_name(row, "purpose", purpose)
@@ -92,7 +92,7 @@ def note_reading(complaint: Complaint, *, actor: Actor) -> None:
 @transaction.atomic
 def edit_complainant(complaint: Complaint, *, lock: int, actor: Actor, **person: str) -> Complaint:
     """申出者の編集: PERSON in clear. Raises StaleEdit, ValidationError."""
-    row = locked(complaint, actor, "edit_complainant", ["key"])
+    row = lock_and_authorize(complaint, actor, "edit_complainant", ["key"])
     row.check_lock(lock)
     row.seal(**{name: person[name] for name in PERSON})
     return row.store_as(actor, action="edit_complainant")
@@ -101,7 +101,7 @@ def edit_complainant(complaint: Complaint, *, lock: int, actor: Actor, **person:
 @transaction.atomic
 def add_complaint_note(complaint: Complaint, *, noted_on: date, text: str, on: date, actor: Actor) -> ComplaintNote:
     """経過の追加; the same again (two clicks) gives the first one back. Raises ValidationError."""
-    row = locked(complaint, actor, "add_complaint_note", ["key"])
+    row = lock_and_authorize(complaint, actor, "add_complaint_note", ["key"])
     _require_past(on, row, noted_on=noted_on)
     same_day = row.notes.filter(noted_on=noted_on, is_removed=False)
     there: ComplaintNote | None = next((one for one in same_day if one.opened("text") == text.strip()), None)
@@ -111,7 +111,7 @@ def add_complaint_note(complaint: Complaint, *, noted_on: date, text: str, on: d
 @transaction.atomic
 def remove_complaint_note(complaint: Complaint, *, note: int, reason: str, on: date, actor: Actor) -> Complaint:
     """経過の取消し. Raises DomainError, ReasonRequired."""
-    row = locked(complaint, actor, "remove_complaint_note", ["key"])
+    row = lock_and_authorize(complaint, actor, "remove_complaint_note", ["key"])
     found = row.notes.filter(pk=note, is_removed=False).first()
     if found is None:
         raise DomainError("この経過は、取消し済みです。")
@@ -126,7 +126,7 @@ def answer_complaint(
     complaint: Complaint, *, closed_on: date, result: str, answer: str, on: date, actor: Actor
 ) -> Complaint:
     """回答の登録, which closes it. Raises ValidationError."""
-    row = locked(complaint, actor, "answer_complaint", ["key"])
+    row = lock_and_authorize(complaint, actor, "answer_complaint", ["key"])
     _require_past(on, row, closed_on=closed_on)
     if result != Result.UNANSWERED and not answer.strip():
         raise ValidationError({"answer": "回答の内容を入力してください。"})
@@ -144,7 +144,7 @@ def answer_complaint(
 @transaction.atomic
 def cancel_complaint(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
     """苦情の取消し, of one entered by mistake; its number is not given again. Raises ReasonRequired."""
-    row = locked(complaint, actor, "cancel_complaint", ["key"])
+    row = lock_and_authorize(complaint, actor, "cancel_complaint", ["key"])
     _note_reason(row, reason, on, actor, "cancel_complaint")
     row.status, row.closed_on = ComplaintStatus.CANCELLED, on
     return row.store_as(actor, action="cancel_complaint", reason=STAND_IN)
@@ -153,7 +153,7 @@ def cancel_complaint(complaint: Complaint, *, reason: str, on: date, actor: Acto
 @transaction.atomic
 def reopen_complaint(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
     """対応の再開, after an answer or a cancellation. The answer becomes a note. Raises ReasonRequired."""
-    row = locked(complaint, actor, "reopen_complaint", ["key"])
+    row = lock_and_authorize(complaint, actor, "reopen_complaint", ["key"])
     _note_reason(row, reason, on, actor, "reopen_complaint")
     if row.status == ComplaintStatus.ANSWERED and row.answer and row.closed_on:
         answer = f"再開前の回答（{row.get_result_display()}）：{row.opened('answer')}"
@@ -178,7 +178,7 @@ def refer_complaint(
     complaint: Complaint, *, department: Department, text: str, due_on: date, on: date, actor: Actor
 ) -> ComplaintReferral:
     """所管課への照会; the same again (two clicks) gives the first one back. Raises ValidationError."""
-    row = locked(complaint, actor, "refer_complaint", ["key"])
+    row = lock_and_authorize(complaint, actor, "refer_complaint", ["key"])
     there: ComplaintReferral | None = row.referrals.waiting().filter(department=department).first()
     if there and (there.opened("text"), there.due_on) == (text.strip(), due_on):
         return there
@@ -211,7 +211,7 @@ def cancel_complaint_referral(referral: ComplaintReferral, *, reason: str, on: d
 
 
 def _locked_referral(referral: ComplaintReferral, actor: Actor, action: str) -> ComplaintReferral:
-    referral = locked(referral, actor, action, ["complaint__key"])
+    referral = lock_and_authorize(referral, actor, action, ["complaint__key"])
     if referral.is_removed:
         raise DomainError("この照会は、取り消されています。")
     return referral
@@ -220,7 +220,7 @@ def _locked_referral(referral: ComplaintReferral, actor: Actor, action: str) -> 
 @transaction.atomic
 def report_complaint_incident(complaint: Complaint, *, on: date, actor: Actor, **report: Any) -> Incident:
     """事故の報告 from a complaint. An incident's texts are in clear, so none may name the complainant."""
-    row = locked(complaint, actor, "report_complaint_incident", ["key"])
+    row = lock_and_authorize(complaint, actor, "report_complaint_incident", ["key"])
     if row.standing_incident:
         raise DomainError("この苦情は、事故として報告済みです。苦情のページから開いてください。")
     for name, text in report["values"].items():
@@ -236,7 +236,7 @@ def link_complaint_incident(
     complaint: Complaint, *, incident: Incident | None, lock: int, on: date, actor: Actor
 ) -> Complaint:
     """Link an incident that is reported already. None removes the link. Raises StaleEdit, ValidationError."""
-    row = locked(complaint, actor, "link_complaint_incident", ["key"])
+    row = lock_and_authorize(complaint, actor, "link_complaint_incident", ["key"])
     row.check_lock(lock)
     require_linkable(incident, actor, on)
     return row.store_as(actor, action="link_complaint_incident", incident=incident, is_no_leak=False)
@@ -245,7 +245,7 @@ def link_complaint_incident(
 @transaction.atomic
 def dismiss_complaint_leak(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
     """報告不要: it tells of no leak. Raises DomainError, ReasonRequired."""
-    row = locked(complaint, actor, "dismiss_complaint_leak", ["key"])
+    row = lock_and_authorize(complaint, actor, "dismiss_complaint_leak", ["key"])
     if not row.has_open_leak:
         raise DomainError("この苦情は、報告の要否の確認待ちではありません。苦情のページを確認してください。")
     _note_reason(row, reason, on, actor, "dismiss_complaint_leak")
@@ -255,7 +255,7 @@ def dismiss_complaint_leak(complaint: Complaint, *, reason: str, on: date, actor
 @transaction.atomic
 def undo_leak_dismissal(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
     """報告不要の取消し. Raises DomainError, ReasonRequired."""
-    row = locked(complaint, actor, "undo_leak_dismissal", ["key"])
+    row = lock_and_authorize(complaint, actor, "undo_leak_dismissal", ["key"])
     if not row.is_no_leak:
         raise DomainError("この苦情は、報告不要とされていません。苦情のページを確認してください。")
     _note_reason(row, reason, on, actor, "undo_leak_dismissal")

@@ -4,9 +4,9 @@ import logging
 
 from django.db import DEFAULT_DB_ALIAS
 
-from nerima_core.common import newer
+from nerima_core.common import schema_version
 from nerima_core.history.keys import WrongKeys
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from oversight.complaints.services import keep_early_closings
 
 logger = logging.getLogger("complaints.upgrading")
@@ -14,7 +14,7 @@ logger = logging.getLogger("complaints.upgrading")
 
 def after_migrate(using: str, **kwargs: object) -> None:
     """Receiver of `post_migrate`; does nothing before the last migration is applied."""
-    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+    if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     try:
         keep_early_closings(actor=SYSTEM)

@@ -18,11 +18,11 @@ from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import SECTION_STAFF, holders
 from nerima_core.organization.http import SignedInRequest
-from nerima_core.web.columns import DATE, Column, Kind, extra_column, state_column
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.columns import DATE, Column, ColumnKind, extra_column, state_column
 from nerima_core.web.filters import ChipFilter
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ServiceFormView
 from oversight.complaints import forms, services
 from oversight.complaints.models import STANDING, Complaint, ComplaintReferral, ComplaintStatus, Result
 
@@ -47,12 +47,15 @@ class ComplaintListView(ListView):
         Column("受付方法", "get_channel_display"),
         Column("区分", "get_topic_display"),
         Column(
-            "所管課", lambda row: row.department or "", plain=lambda row: str(row.department or ""), kind=Kind.CHOICE
+            "所管課",
+            lambda row: row.department or "",
+            plain=lambda row: str(row.department or ""),
+            kind=ColumnKind.CHOICE,
         ),
         state_column(expression="status"),
         Column("回答・終了した日", "closed_on", DATE),
         Column("結果", "get_result_display"),
-        extra_column("年度", "received_on", Kind.YEAR),
+        extra_column("年度", "received_on", ColumnKind.YEAR),
     ]
     department = "department"
     filters = [ChipFilter("status", choices=[(ComplaintStatus.OPEN, ComplaintStatus.OPEN.label)])]

@@ -22,7 +22,7 @@ from nerima_core.exchange.questions import Question
 from nerima_core.exchange.resources import RegisterResource, Step, no_step
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from oversight.safeguards.imports import PERSON, day_in
 from oversight.safeguards.models import Course
 from oversight.safeguards.models.roster import number_key

@@ -8,10 +8,10 @@ from typing import NamedTuple
 
 from django.core.exceptions import ValidationError
 
-from nerima_core.common.plausibility.kinds import Kind, normalised
-from nerima_core.common.plausibility.neighbours import is_page_mark, is_total
-from nerima_core.common.tables.reading import read_as_seen
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.plausibility.kinds import ValueKind, normalised
+from nerima_core.common.plausibility.outliers import is_page_mark, is_total
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.reader import read_as_seen
 from nerima_core.common.tables.sheets import Sheet, SheetRow
 from nerima_core.common.text import control_fault, name_key
 from nerima_core.common.values import without_note
@@ -41,7 +41,7 @@ ROSTER: Headings = PERSON | {
 _HEADER_WITHIN, _FAULTS_SHOWN = 30, 20
 
 
-class Line(NamedTuple):
+class RosterLine(NamedTuple):
     """A row: where it stands (「3行目」), and a cell for each column that the table has."""
 
     place: str
@@ -52,7 +52,7 @@ class Line(NamedTuple):
 class Lines:
     """A table, and sentences about what was left out of it."""
 
-    rows: list[Line] = field(default_factory=list)
+    rows: list[RosterLine] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
 
 
@@ -81,7 +81,7 @@ def _read_sheet(sheet: Sheet, headings: Headings, prefix: str, found: Lines) -> 
         found.notes.append(f"{prefix}非表示の{hidden:,}行は、読み取っていません。")
     for row in rows:
         cells = {
-            name: normalised(" ".join(row.unstruck.get(at, row.shown(at)).split("\n")).strip(), Kind.NAME)
+            name: normalised(" ".join(row.unstruck.get(at, row.shown(at)).split("\n")).strip(), ValueKind.NAME)
             for name, at in columns.items()
         }
         above = cells = {name: above.get(name, text) if text in DITTO else text for name, text in cells.items()}
@@ -93,7 +93,7 @@ def _read_sheet(sheet: Sheet, headings: Headings, prefix: str, found: Lines) -> 
         if is_total(texts) or all(map(is_page_mark, texts)):
             found.notes.append(f"{place}は、合計またはページ番号のため読み取っていません。")
             continue
-        found.rows.append(Line(place, cells))
+        found.rows.append(RosterLine(place, cells))
 
 
 def _columns(row: SheetRow, headings: Headings) -> dict[str, int]:
@@ -104,7 +104,7 @@ def _columns(row: SheetRow, headings: Headings) -> dict[str, int]:
     return {name: found[0] for name, found in places.items() if found}
 
 
-def each[T](lines: Iterable[Line], read: Callable[[Mapping[str, str]], T]) -> list[T]:
+def each[T](lines: Iterable[RosterLine], read: Callable[[Mapping[str, str]], T]) -> list[T]:
     """`read` of every row's cells. Raises one ValidationError that names the rows which it refused."""
     values, faults = [], []
     for line in lines:

@@ -11,7 +11,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.charge_holders import SECTION_STAFF
 from nerima_core.organization.models import Role
-from nerima_core.web.figures import DONE, OPEN, OVERDUE
+from nerima_core.web.linked_counts import DONE, OPEN, OVERDUE
 from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, register
 from oversight.audits.independence import with_reporter
 from oversight.audits.models import FindingStatus

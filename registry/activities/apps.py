@@ -16,17 +16,17 @@ class RegistryConfig(AppConfig):
 
         from nerima_core.exchange import batches, registers
         from nerima_core.history import actions
-        from nerima_core.history.call_offs import CALL_OFF_START
+        from nerima_core.history.cancellations import CALL_OFF_START
         from nerima_core.history.signals import rows_written
         from nerima_core.notices import auth, housekeeping, jobs
         from nerima_core.organization.models import OrganizationChange
         from nerima_core.organization.models.municipality import ward_validating
-        from nerima_core.organization.moves import cancellations
         from nerima_core.organization.signals import work_moved
+        from nerima_core.organization.staff_moves import cancellations
         from nerima_core.printing import sheets
-        from registry.activities.copies import departments, services  # noqa: F401  the first declares its source
-        from registry.activities.copies.jobs import finish_without_job
         from registry.activities.corrections import ACTIVITIES, transfers_in_the_way
+        from registry.activities.entry_updates import departments, services  # noqa: F401  the first declares its source
+        from registry.activities.entry_updates.jobs import finish_without_job
         from registry.activities.impact_subjects import register_subjects
         from registry.activities.models import ActivityTransfer, CustomField, EntryUpdate, PlanChange
         from registry.activities.models.custom_fields import clear_cache

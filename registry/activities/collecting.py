@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from django.db import transaction
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 from registry.activities.models import ActivityVersion, CollectingForm
 
 
@@ -35,7 +35,7 @@ def edit_collecting_forms(
     `lock` is the count of saves that the page was opened at. Raises StaleEdit when somebody saved in between,
     DomainError, ValidationError for a line without a name.
     """
-    version = locked(version, actor, "edit_collecting_forms")
+    version = lock_and_authorize(version, actor, "edit_collecting_forms")
     version.check_lock(lock)
     version.save_as(actor, action="edit_collecting_forms")
     standing = {form.pk: form for form in version.collecting_forms.in_use()}

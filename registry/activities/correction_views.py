@@ -8,8 +8,8 @@ from django.forms import BaseForm
 from nerima_core.history import conflicts
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import StaleEdit
-from nerima_core.web.forms import RowForm
-from registry.activities import corrections, reading
+from nerima_core.web.forms import OptimisticLockForm
+from registry.activities import corrections, field_display
 from registry.activities.custom_fields.forms import custom_conflicts
 from registry.activities.forms import EditActivityForm
 from registry.activities.models import ActivityVersion
@@ -26,7 +26,7 @@ class CorrectActivityForm(EditActivityForm):
     field_order = ["reason"]
 
 
-class CorrectCollectingFormsForm(RowForm):
+class CorrectCollectingFormsForm(OptimisticLockForm):
     reason = correction_reason()
 
 
@@ -45,7 +45,7 @@ class CorrectActivityView(views.CorrectView, VersionFormView):
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)
         current = cast(ActivityVersion, conflict.current)
-        return conflicts.conflicts(form, current, EDITABLE, reading.shown) + custom_conflicts(form, current)
+        return conflicts.conflicts(form, current, EDITABLE, field_display.shown) + custom_conflicts(form, current)
 
 
 class CorrectCollectingFormsView(views.CorrectView, EditCollectingFormsView):

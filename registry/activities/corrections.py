@@ -10,18 +10,18 @@ from django.db.models import Model, QuerySet
 from django.utils import timezone
 
 from nerima_core.common.business_number import validate_business_number
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.models import Department
 from registry.activities import collecting, departments, services
 from registry.activities.collecting import FormEntry
+from registry.activities.consistency import dependent_rows
 from registry.activities.custom_fields.registers import CustomFieldRegister
-from registry.activities.misfits import leftovers
 from registry.activities.models import ActivityTransfer, ActivityVersion, CollectingForm
 from registry.activities.moving import retitled
 from registry.activities.signals import activity_revived
 from registry.filing.procedure import corrections
 from registry.filing.procedure.undo_effects import Effect
-from registry.filing.procedure.version_writes import store
+from registry.filing.procedure.version_writes import validate_and_save
 from registry.filing.timeline import CARRY, Content, Plan, version_on
 
 
@@ -42,7 +42,7 @@ class Activities(CustomFieldRegister):
     def enact(self, version: Any, **arguments: Any) -> Any:
         return services.register_activity(version, **arguments)
 
-    def fill(self, version: Any, values: Mapping[str, Any], write: Write) -> None:
+    def fill(self, version: Any, values: Mapping[str, Any], write: WriteContext) -> None:
         if str(values.get("number_as_printed", "")).strip():
             validate_business_number(values["number_as_printed"])
         services.fill(version, dict(values))
@@ -51,24 +51,24 @@ class Activities(CustomFieldRegister):
     def parts(self, version: Any) -> Any:
         return [(form.name, form.edition, form.items, form.notice) for form in version.collecting_forms.in_use()]
 
-    def set_parts(self, version: Any, parts: Any, write: Write) -> None:
+    def set_parts(self, version: Any, parts: Any, write: WriteContext) -> None:
         collecting.take_out_forms(version, actor=write.actor, reason=write.reason)
         for position, (name, edition, items, notice) in enumerate(parts):
             form = CollectingForm(version=version, position=position, name=name, edition=edition, items=items)
             form.notice = notice
-            store(form, write)
+            validate_and_save(form, write)
 
     def abolition(self, last: Any) -> tuple[date | None, str]:
         return last.abolished_on, last.abolition_reason
 
     def concerned(self, last: Any, on: date) -> list[Department]:
-        return leftovers.concerned(last, on)
+        return dependent_rows.concerned(last, on)
 
     def dependent_rows(self, last: ActivityVersion, on: date) -> list[Model]:
-        return [row for _, row in leftovers.hung_on(last.activity_id, on)]
+        return [row for _, row in dependent_rows.hung_on(last.activity_id, on)]
 
-    def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
-        store(last, write, valid_to=on, abolished_on=on, abolition_reason=reason)
+    def set_abolition(self, last: Any, on: date | None, reason: str, write: WriteContext) -> None:
+        validate_and_save(last, write, valid_to=on, abolished_on=on, abolition_reason=reason)
 
     def activities(self, version: Any) -> list[int]:
         return [version.activity_id]
@@ -85,12 +85,14 @@ class Activities(CustomFieldRegister):
             taken["responsible"] = retitled(new["responsible"], before.department, version.department)
         return taken
 
-    def supersede(self, version: Any, values: Content, write: Write) -> None:
+    def supersede(self, version: Any, values: Content, write: WriteContext) -> None:
         super().supersede(version, values, write)
         for file in version.companions.all() if version.valid_from is None else ():
-            store(file, write, filed_with=self.versions(version).get(supersedes=version, valid_from__isnull=False))
+            validate_and_save(
+                file, write, filed_with=self.versions(version).get(supersedes=version, valid_from__isnull=False)
+            )
 
-    def move(self, plan: Plan, on: date, write: Write) -> None:
+    def move(self, plan: Plan, on: date, write: WriteContext) -> None:
         """A start that passes a reorganisation or a transfer is under the department of its new day."""
         version, line, (first, last) = plan.version, self.line(plan.version), sorted([plan.day, on])
         passed = [one for one in line if one.moved and first <= one.valid_from <= last and not plan.is_end]
@@ -104,11 +106,11 @@ class Activities(CustomFieldRegister):
         version.department = then.department
         super().move(plan, on, write)
 
-    def follow_correction(self, plan: Plan, write: Write) -> None:
+    def follow_correction(self, plan: Plan, write: WriteContext) -> None:
         if plan.is_end:
             self.follow_corrected_end(plan.version, plan.day, write)
 
-    def follow_corrected_end(self, last: ActivityVersion, ended: date, write: Write) -> ActivityVersion:
+    def follow_corrected_end(self, last: ActivityVersion, ended: date, write: WriteContext) -> ActivityVersion:
         activity_revived.send(None, activity=last.activity_id, write=write)
         return last
 
@@ -125,7 +127,7 @@ class Activities(CustomFieldRegister):
             version.responsible = retitled(version.responsible, version.department, before.department)
             version.department = before.department
 
-    def before_new_end(self, last: Any, on: date, write: Write) -> Any:
+    def before_new_end(self, last: Any, on: date, write: WriteContext) -> Any:
         """A move from that day on never comes about, unless a transfer has taken other rows along already."""
         completed = ActivityTransfer.objects.standing().filter(activity=last.activity_id).exclude(completed_on=None)
         while last.moved and on <= last.valid_from:
@@ -135,7 +137,7 @@ class Activities(CustomFieldRegister):
             last = self.last(last)
         return last
 
-    def hand_back(self, change: Any, write: Write) -> None:
+    def hand_back(self, change: Any, write: WriteContext) -> None:
         """The one that submitted it, unless the business has left that since."""
         rows = change.history.filter(status=change.status).exclude(action__in=[write.action, CARRY])
         before = rows.order_by("-history_id").first() or change
@@ -143,9 +145,9 @@ class Activities(CustomFieldRegister):
         owner = before if before.department_id in {one.department_id for one in lasting} else lasting[0]
         if owner.department_id != change.department_id:
             change.refresh_from_db()
-            store(change, write, department_id=owner.department_id, responsible=owner.responsible)
+            validate_and_save(change, write, department_id=owner.department_id, responsible=owner.responsible)
 
-    def realign(self, version: Any, since: date, write: Write) -> None:
+    def realign(self, version: Any, since: date, write: WriteContext) -> None:
         departments.realign(version.activity_id, since, write)
 
 
@@ -163,7 +165,9 @@ def correct_activity(
     version: ActivityVersion, *, values: Mapping[str, Any], lock: int, reason: str, actor: Actor
 ) -> ActivityVersion:
     """業務登録の誤記の訂正. A business without a number may be given one; a number once given stays."""
-    return corrections.correct(ACTIVITIES, version, Write(actor, ACTIVITIES.correct, reason), values=values, lock=lock)
+    return corrections.correct(
+        ACTIVITIES, version, WriteContext(actor, ACTIVITIES.correct, reason), values=values, lock=lock
+    )
 
 
 @transaction.atomic
@@ -176,5 +180,5 @@ def correct_collecting_forms(
         for line in entries
         if not line.remove
     ]
-    write = Write(actor, "correct_collecting_forms", reason)
+    write = WriteContext(actor, "correct_collecting_forms", reason)
     return corrections.correct(ACTIVITIES, version, write, values={}, lock=lock, parts=lines)

@@ -9,7 +9,7 @@ from django.db.models import OuterRef
 from nerima_core.common.expressions import CountOf
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.columns import Column, Kind, extra_column
+from nerima_core.web.columns import Column, ColumnKind, extra_column
 from registry.activities import links
 
 GROUP = "関連する件数"
@@ -32,4 +32,4 @@ def count_columns(user: User, day: date) -> list[Column]:
     for label, (rows, permission) in sorted(_RESTRICTED.items()):
         if rules.may(user, permission):
             counts[label] = partial(count, rows, "activity", permission)
-    return [extra_column(label, one, Kind.NUMBER, group=GROUP) for label, one in counts.items()]
+    return [extra_column(label, one, ColumnKind.NUMBER, group=GROUP) for label, one in counts.items()]

@@ -11,7 +11,7 @@ from itertools import islice
 from typing import Any
 
 from nerima_core.exchange.lives import Life
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Department
 from registry.activities.migrating import migrate_activities

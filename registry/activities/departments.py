@@ -6,7 +6,7 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
-from nerima_core.history.writing import Write
+from nerima_core.history.write_context import WriteContext
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
 from registry.activities.models import ActivityTransfer, ActivityVersion
@@ -25,7 +25,7 @@ def outlasts_department(activity: int, since: date) -> bool:
     return any((one.department.valid_to or date.max) < (one.valid_to or date.max) for one in lasting(activity, since))
 
 
-def realign(activity: int, since: date, write: Write, heir: Department | None = None) -> None:
+def realign(activity: int, since: date, write: WriteContext, heir: Department | None = None) -> None:
     """Split each version that lasts past a transfer, or past the end of its department, on `since` or later.
 
     After a split it goes to `heir`, or to the one that `heir` succeeds.

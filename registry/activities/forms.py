@@ -7,13 +7,13 @@ from django import forms
 from django.utils import timezone
 
 from nerima_core.common.business_number import validate_business_number, with_example_lazy
-from nerima_core.common.forms import WardModelForm
+from nerima_core.common.forms import ProjectModelForm
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.models.departments import successors_on
-from nerima_core.web.forms import ECHO, StepForm, area
+from nerima_core.web.forms import ECHO, StepForm, textarea_widget
 from registry.activities.collecting import FormEntry
 from registry.activities.custom_fields.forms import add_custom_fields
 from registry.activities.kinds import ItemKind
@@ -40,7 +40,7 @@ def checked_number(text: str) -> str:
     return text
 
 
-class ActivityForm(WardModelForm):
+class ActivityForm(ProjectModelForm):
     """業務登録の内容: what a department fills in."""
 
     needed = frozenset(REQUIRED_TO_SUBMIT)
@@ -69,9 +69,9 @@ class ActivityForm(WardModelForm):
         labels = {"number_as_printed": "業務登録番号"}
         widgets = {
             "number_as_printed": forms.TextInput(attrs=NUMBER),
-            "purpose": area(4),
-            "subjects": area(3),
-            "items": area(4),
+            "purpose": textarea_widget(4),
+            "subjects": textarea_widget(3),
+            "items": textarea_widget(4),
             "started_on": forms.TextInput(attrs=ECHO),
         }
         help_texts = {
@@ -160,7 +160,7 @@ class FilingRegistrationForm(DatedForm):
         help_text="掲載の要否に従い、公表、修正または消除を記録します。公表した事実は取り消せません。"
         "効力発生日が明日以後の場合は、その日に要対応に表示します。",
     )
-    reason = forms.CharField(label="登録の理由", required=False, widget=area(2))
+    reason = forms.CharField(label="登録の理由", required=False, widget=textarea_widget(2))
 
     RARE = ("registered_on", "reason")  # which the page folds away
     field_order = ["number"]
@@ -237,7 +237,9 @@ class CollectingFormLine(NoticeFields):
     pk = forms.IntegerField(widget=forms.HiddenInput, required=False)
     name = forms.CharField(label="帳票の名称", max_length=200, required=False)
     edition = forms.CharField(label="版", max_length=60, required=False, help_text="例：令和4年4月版")
-    items = forms.CharField(label="記録項目", required=False, widget=area(2), help_text="例：氏名、住所、生年月日")
+    items = forms.CharField(
+        label="記録項目", required=False, widget=textarea_widget(2), help_text="例：氏名、住所、生年月日"
+    )
     remove = forms.BooleanField(label="この帳票の使用を中止", required=False)
 
     optional_notes = {"name": "帳票を登録する行では必須"}

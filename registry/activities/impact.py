@@ -16,7 +16,7 @@ from django.http import Http404
 from nerima_core.common import progress
 from nerima_core.common.wareki import format_date
 from nerima_core.history.versions import VersionModel
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import User
 from nerima_core.web.routes import may_follow
 
@@ -179,7 +179,7 @@ def report(user: User, asked: Subject, day: date) -> Report:
         if wanted:
             _collect(found, user, source, asked, day)
         # What is in force still counts while its module is off.
-        groups += [group for group in wanted if group.code in found or modules.is_on(source.view)]
+        groups += [group for group in wanted if group.code in found or features.is_on(source.view)]
     sections = [
         Section(group, seen, len(hidden), group.label.format(label=asked.label))
         for group in sorted(groups, key=lambda group: (group.order, group.code))
@@ -199,7 +199,7 @@ def _collect(
         return
     for row, entries in zip(progress.tracked(listed), source.entries(listed, asked, day), strict=True):
         for entry in entries:
-            is_dead = modules.codes_off() and entry.url and not may_follow(user, entry.url)
+            is_dead = features.codes_off() and entry.url and not may_follow(user, entry.url)
             shown = replace(entry, url="") if is_dead else entry
             found.setdefault(entry.group, ([], []))[0 if row.may_be_seen else 1].append(shown)
 

@@ -9,15 +9,15 @@ from django.shortcuts import render
 from django.urls import path
 
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.views import as_of
-from nerima_core.printing.answering import answer_pdf
+from nerima_core.common.views import requested_date
+from nerima_core.printing.responses import pdf_response
 from nerima_core.web.menu import in_menu
 from registry.activities import impact, impact_paper
 
 
 def view_impact(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
     """関連記録一覧: who uses the data of the subject on the day asked for."""
-    asked = as_of(request)
+    asked = requested_date(request)
     subject = impact.subject(request.user, kind, pk, asked.day)
     report = impact.report(request.user, subject, asked.day)
     return render(request, "registry/impact.html", {"report": report, "as_of": asked})
@@ -27,7 +27,7 @@ def print_impact(request: HttpRequest, kind: str, pk: int, day: str) -> HttpResp
     """関連記録一覧の印刷: characters without a shape are asked about first."""
     on = _day(day)
     report = impact.report(request.user, impact.subject(request.user, kind, pk, on), on)
-    return answer_pdf(
+    return pdf_response(
         request,
         partial(impact_paper.print_report, report),
         name=f"impact-{kind}-{pk}-{on:%Y%m%d}",

@@ -12,7 +12,7 @@ from django.db.models import CharField, Count, Exists, F, OuterRef, Q, QuerySet,
 from django.urls import reverse
 
 from nerima_core.common.wareki import format_date
-from nerima_core.organization import modules
+from nerima_core.organization import features
 
 # The rows that are in force on a day; `path` of the kind leads from each to its business.
 Rows = Callable[[date], QuerySet]
@@ -69,7 +69,7 @@ def kinds() -> list[LinkKind]:
 
 def kinds_in_use(day: date) -> list[LinkKind]:
     """Those whose module is on."""
-    return [kind for kind in kinds() if modules.is_on(f"view_{kind.rows(day).model._meta.model_name}")]
+    return [kind for kind in kinds() if features.is_on(f"view_{kind.rows(day).model._meta.model_name}")]
 
 
 def counts(activities: Iterable[int], day: date) -> dict[int, list[LinkCount]]:
@@ -97,7 +97,7 @@ def boxes_of(counted: Iterable[LinkCount]) -> dict[str, bool]:
 
 def is_switched_off(key: str) -> bool:
     """Return whether `key` names a box whose records the municipality does not keep here."""
-    return not all(modules.is_on(_KINDS[code].page) for code in BOXES.get(key, ()))
+    return not all(features.is_on(_KINDS[code].page) for code in BOXES.get(key, ()))
 
 
 def with_boxes(versions: QuerySet, keys: Iterable[str], day: date) -> QuerySet:

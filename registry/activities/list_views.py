@@ -16,14 +16,14 @@ from django.utils.functional import cached_property
 
 from nerima_core.common import fiscal_year, regime
 from nerima_core.common.paging import ListPage, page_of
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of
 from nerima_core.organization.models import Department
-from nerima_core.web.columns import ASCENDING, Column, Kind, field_columns
+from nerima_core.web.columns import ASCENDING, Column, ColumnKind, field_columns
 from nerima_core.web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from nerima_core.web.routes import link_to
-from nerima_core.web.versions import found_by_old, state_chips, state_text
+from nerima_core.web.version_columns import found_by_old, state_chips, state_text
 from registry.activities import statistics
 from registry.activities.count_columns import GROUP, count_columns
 from registry.activities.custom_fields.lists import with_custom_columns
@@ -41,7 +41,7 @@ _EXTRA = [
     *field_columns(ActivityVersion, "items", "has_sensitive", "has_deceased", group="個人情報"),
 ]
 # The figures of the filters read the whole register, which seldom changes.
-_COUNTED: Memo[Any] = Memo()
+_COUNTED: ResultCache[Any] = ResultCache()
 
 
 class ActivityListView(RegisterListView):
@@ -148,12 +148,14 @@ class ActivityListView(RegisterListView):
                 "業務の名称", "name", link=link_to("view_activity", "activity_id"), is_main=True,
                 below=lambda row: found_by_old(self.old_texts.get(row.pk)),
             ),
-            Column("所管課", "department.name", tooltip="department.full_name", expression=_OWNER, kind=Kind.CHOICE),
-            Column("記録の種別", lambda row: "・".join(row.item_kind_labels), "muted", kind=Kind.TEXT),
+            Column(
+                "所管課", "department.name", tooltip="department.full_name", expression=_OWNER, kind=ColumnKind.CHOICE
+            ),
+            Column("記録の種別", lambda row: "・".join(row.item_kind_labels), "muted", kind=ColumnKind.TEXT),
             Column("登録年月日", "first_registered_on", "num"),
             Column(
                 "状態", lambda row: state_text(row, state(row)), html=lambda row: state_chips(row, state(row)),
-                kind=Kind.TEXT,
+                kind=ColumnKind.TEXT,
             ),
             *_EXTRA,
             *count_columns(self.user, self.day),

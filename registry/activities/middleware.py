@@ -8,9 +8,9 @@ from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
 from nerima_core.common.middleware import Middleware
-from nerima_core.history.writing import request_id
+from nerima_core.history.write_context import request_id
 from nerima_core.organization.http import SignedInRequest
-from registry.activities.copies import jobs
+from registry.activities.entry_updates import jobs
 from registry.activities.models.custom_fields import REQUEST_CACHE, DefinitionCache
 from registry.activities.transfers.services import complete_due_transfers
 from registry.activities.transfers.splits import follow_splits

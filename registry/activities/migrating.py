@@ -15,7 +15,7 @@ from nerima_core.common import persons
 from nerima_core.common.business_number import BusinessNumberError, parse
 from nerima_core.exchange.lives import ACTION, Faults, Life, LifeWriter
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.activities.models import Activity, ActivityVersion, CollectingForm
 from registry.filing.states import ActivityStatus

@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet
 
 from nerima_core.common.text import name_key
 from nerima_core.exchange.states import by_number
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import reassignment
 from nerima_core.organization.models import Department, Succession
 from nerima_core.organization.models.walking import reached

@@ -12,7 +12,7 @@ from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
 from nerima_core.printing import sheets
 from nerima_core.web.batches import print_as_job
-from nerima_core.web.forms import RowForm
+from nerima_core.web.forms import OptimisticLockForm
 from nerima_core.web.sheets import sheet_pdf
 from registry.activities import collecting
 from registry.activities.forms import NOTICE, CollectingForms
@@ -35,7 +35,7 @@ class EditCollectingFormsView(VersionFormView):
     """帳票の編集: all lines of a draft on one page."""
 
     template_name = "registry/edit_collecting_forms.html"
-    form_class = RowForm
+    form_class = OptimisticLockForm
     service = collecting.edit_collecting_forms
     success_message = "帳票を保存しました。"
 

@@ -8,16 +8,16 @@ from django.shortcuts import get_list_or_404
 from django.urls import reverse
 
 from nerima_core.common import regime
-from nerima_core.common.text import row_number
-from nerima_core.history.stories import Story
-from nerima_core.organization import modules, rules
+from nerima_core.common.text import parse_pk
+from nerima_core.history.record_history import RecordHistory
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import User
 from nerima_core.printing.errors import NoLayout
 from registry.activities import links, sheets
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.custom_fields.sheets import with_registration_time
+from registry.activities.field_display import differences, lines
 from registry.activities.models import Activity, ActivityTransfer, ActivityVersion, CustomField
-from registry.activities.reading import differences, lines
 from registry.activities.scans import SCANS
 from registry.filing.plan_changes.change_menu import change_menu
 from registry.filing.plan_changes.services import of_entry
@@ -37,7 +37,7 @@ class ActivityPage(EntryPage):
 
     def __init__(self, user: User, pk: int, day: date, today: date, query: QueryDict) -> None:
         """Raises Http404 where the user may see none of its versions."""
-        if row_number(str(pk)) is None:  # unlike a lookup by key, one by relation hands it to the database
+        if parse_pk(str(pk)) is None:  # unlike a lookup by key, one by relation hands it to the database
             raise Http404
         rows = with_registration_time(visible_versions(user, Activity(pk=pk)))
         versions = get_list_or_404(SCANS.asked(rows.select_related("activity"), user))
@@ -50,7 +50,7 @@ class ActivityPage(EntryPage):
         is_coming = shown.valid_from is not None and today <= day < shown.valid_from
         self.links = links.counts([activity.pk], shown.valid_from if is_coming else day)[activity.pk]
         self._read_sheet(day)
-        self.takes_records = modules.is_on("proposal_list")
+        self.takes_records = features.is_on("proposal_list")
         self.scans = SCANS.panel(versions)
         self.buttons = self._buttons(user)
         self.menu = change_menu(user, registered, today, is_busy=shown.under_way, was_changed=shown.has_plan_changes)
@@ -107,7 +107,7 @@ def visible_versions(user: User, activity: Activity) -> QuerySet:
     return rows.prefetch_related("collecting_forms")
 
 
-def story(user: User, activity: Activity) -> Story:
+def story(user: User, activity: Activity) -> RecordHistory:
     """Of the activity, the versions that `user` may see, its transfers and its scans."""
     versions = list(visible_versions(user, activity))
-    return Story(versions, [activity, *(transfers_of(versions[0]) if versions else []), *SCANS.every(versions)])
+    return RecordHistory(versions, [activity, *(transfers_of(versions[0]) if versions else []), *SCANS.every(versions)])

@@ -9,17 +9,17 @@ from typing import Any
 
 from django.db.models import Q
 
-from nerima_core.history.writing import Write
+from nerima_core.history.write_context import WriteContext
 from nerima_core.organization.models import Department
 from registry.activities.models import ActivityTransfer, ActivityVersion
 from registry.activities.moving import retitled
 from registry.filing.procedure.corrections import drop_move
-from registry.filing.procedure.version_writes import store
+from registry.filing.procedure.version_writes import validate_and_save
 from registry.filing.states import UNDECIDED, ActivityStatus
 
 
-def move_back(successors: Mapping[int, set[int]], on: date, write: Write) -> None:
-    """An `organization.moves.cancellations.Reverser`."""
+def move_back(successors: Mapping[int, set[int]], on: date, write: WriteContext) -> None:
+    """An `organization.staff_moves.cancellations.Reverser`."""
     coming = Q(status=ActivityStatus.REGISTERED, valid_from__gte=on) | Q(status__in=UNDECIDED)
     versions = ActivityVersion.objects.filter(coming, department__in=set().union(*successors.values()))
     for version in list(versions.select_for_update(of=("self",)).order_by("activity", "valid_from", "pk")):
@@ -28,12 +28,14 @@ def move_back(successors: Mapping[int, set[int]], on: date, write: Write) -> Non
         transfers = ActivityTransfer.objects.standing().filter(activity=version.activity_id, on__gte=on)
         if former is None or transfers.filter(target=successor, on__lte=version.valid_from or date.max).exists():
             continue
-        store(version, write, department=former, responsible=retitled(version.responsible, successor, former))
+        validate_and_save(
+            version, write, department=former, responsible=retitled(version.responsible, successor, former)
+        )
         before: Any = version.replaces
         if version.moved and version.valid_from == on and before.department == former:
             drop_move(version, write)
         for transfer in transfers.filter(source=successor):
-            store(transfer, write, source=former)
+            validate_and_save(transfer, write, source=former)
 
 
 def _former(version: ActivityVersion, successors: Mapping[int, set[int]], on: date) -> Department | None:

@@ -13,21 +13,21 @@ from nerima_core.common import business_number, persons
 from nerima_core.common.wareki import format_date
 from nerima_core.history import actions
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department
 from nerima_core.organization.paper_approvals import PaperApproval
 from nerima_core.organization.services import one_at_a_time
 from registry.activities import collecting, departments, moving
+from registry.activities.consistency import dependent_rows
 from registry.activities.custom_fields import values as custom_values
-from registry.activities.misfits import leftovers
 from registry.activities.models import OTHER_NUMBER, Activity, ActivityVersion
 from registry.activities.numbering import next_number
 from registry.activities.signals import activity_numbered, activity_registered
 from registry.filing.procedure import transitions, version_writes
-from registry.filing.procedure.registers import notify_departments
+from registry.filing.procedure.register_interface import notify_departments
 from registry.filing.states import UNDECIDED, ActivityStatus
 from registry.filing.timeline import lasting, timeline_of
 
@@ -69,7 +69,7 @@ def create_activity(
 @transaction.atomic
 def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int, actor: Actor) -> ActivityVersion:
     """業務登録の編集: save what was typed into a draft. Raises StaleEdit when somebody saved in between."""
-    version = locked(version, actor, "edit_activity", ["activity"])
+    version = lock_and_authorize(version, actor, "edit_activity", ["activity"])
     version.check_lock(lock)
     if version.ends_on:
         raise DomainError(version_writes.ASKS_FOR_END)
@@ -101,8 +101,8 @@ def register_activity(
     `heir` says where it goes after a split. The files that are filed with it are registered from the same day, and a
     request for 廃止 abolishes, and ends its 記録票 by `route`. Raises NumberTaken, DomainError, ValidationError.
     """
-    version = locked(version, actor, "register_activity", ["activity"])
-    write = Write(actor, "register_activity", reason)
+    version = lock_and_authorize(version, actor, "register_activity", ["activity"])
+    write = WriteContext(actor, "register_activity", reason)
     if version.ends_on:
         last = transitions.register_of(version).last_before_end(version, on, write)
         if records := transitions.ending_with(version, on):
@@ -138,7 +138,7 @@ def revise_activity(
     The same person with the same reason again (a double click) gets the first draft back. Raises DomainError,
     and ValidationError for a day that cannot be.
     """
-    version = locked(version, actor, "revise_activity", ["activity"])
+    version = lock_and_authorize(version, actor, "revise_activity", ["activity"])
     _require_lasting(version)
     base = timeline_of(version).base(version, starts_on)
     under_way = version.activity.versions.filter(status__in=UNDECIDED).first()
@@ -146,7 +146,7 @@ def revise_activity(
         if version_writes.is_second_click(under_way, base, actor=actor, action="revise_activity", reason=reason):
             return under_way
         raise DomainError(_UNDER_WAY)
-    return _draft_after(base, version.department, Write(actor, "revise_activity", reason), starts_on=starts_on)
+    return _draft_after(base, version.department, WriteContext(actor, "revise_activity", reason), starts_on=starts_on)
 
 
 @transaction.atomic
@@ -155,11 +155,13 @@ def request_activity_abolition(version: ActivityVersion, *, on: date, reason: st
 
     It is handed on. Raises as `revise_activity`, and ValidationError for a day that is not after the version's first.
     """
-    version = locked(version, actor, "request_activity_abolition", ["activity"])
+    version = lock_and_authorize(version, actor, "request_activity_abolition", ["activity"])
     if version.activity.versions.filter(status__in=UNDECIDED).exists():
         raise DomainError(_UNDER_WAY)
     _ending(version, on)
-    request = _draft_after(version, version.department, Write(actor, "request_activity_abolition", reason), ends_on=on)
+    request = _draft_after(
+        version, version.department, WriteContext(actor, "request_activity_abolition", reason), ends_on=on
+    )
     for register in transitions.REGISTERS.values():
         register.follow_abolition(request, actor)
     return transitions.hand_on(request, actor=actor)
@@ -168,7 +170,7 @@ def request_activity_abolition(version: ActivityVersion, *, on: date, reason: st
 def _draft_after(
     version: ActivityVersion,
     department: Department,
-    write: Write,
+    write: WriteContext,
     *,
     starts_on: date | None = None,
     ends_on: date | None = None,
@@ -187,15 +189,15 @@ def _draft_after(
 @transaction.atomic
 def number_activity(version: ActivityVersion, *, number: str, actor: Actor) -> ActivityVersion:
     """業務登録番号の付番: on all its versions and sheets at once. Raises NumberTaken, DomainError, ValidationError."""
-    version = locked(version, actor, "number_activity")
+    version = lock_and_authorize(version, actor, "number_activity")
     version.activity = Activity.objects.select_for_update().get(pk=version.activity_id)
     if version.activity.number:
         raise DomainError(OTHER_NUMBER % version.activity.number)
     business_number.validate_business_number(number)
-    version.number_as_printed, write = number, Write(actor, "number_activity", "")
+    version.number_as_printed, write = number, WriteContext(actor, "number_activity", "")
     give_number(version, write)
     for one in version.activity.versions.exclude(status=ActivityStatus.WITHDRAWN):
-        version_writes.store(one, write, number_as_printed=number, lock=one.lock + 1)
+        version_writes.validate_and_save(one, write, number_as_printed=number, lock=one.lock + 1)
     version.refresh_from_db()
     text = f"業務「{version.name}」の業務登録番号が、{version.activity.number}になりました。記録票にも記入しています。"
     notify_departments([version.department], mailable(text), transitions.page_of(version), actor)
@@ -209,13 +211,13 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
     Versions of reorganisations to come, on that day or later, never come into force. Raises ReasonRequired,
     DomainError, ValidationError unless `on` is after the last change's day.
     """
-    version = locked(version, actor, "abolish_activity", ["activity"])
+    version = lock_and_authorize(version, actor, "abolish_activity", ["activity"])
     if version.activity.versions.filter(status__in=UNDECIDED).exists():
         raise DomainError(_UNDER_WAY)
     version, *moves = _ending(version, on)
     for move in moves:
-        write = Write(actor, moving.ACTION, f"{format_date(on)}の廃止により、効力を生じない")
-        version_writes.store(move, write, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None)
+        write = WriteContext(actor, moving.ACTION, f"{format_date(on)}の廃止により、効力を生じない")
+        version_writes.validate_and_save(move, write, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None)
     version.valid_to = version.abolished_on = on
     version.abolition_reason = actions.reason_or_label("abolish_activity", reason)
     version.store_as(actor, action="abolish_activity", reason=reason)
@@ -224,7 +226,7 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
         "併せて終了しなかった記録票などがある場合は、終了または変更が必要です。"
     )
     url = reverse("view_activity", args=[version.activity_id])
-    notify_departments(leftovers.concerned(version, on), mailable(text), url, actor)
+    notify_departments(dependent_rows.concerned(version, on), mailable(text), url, actor)
     return version
 
 
@@ -249,13 +251,13 @@ def _ending(version: ActivityVersion, on: date) -> list[ActivityVersion]:
     return line[sum(one.valid_from is not None and one.valid_from < on for one in line) - 1 :]
 
 
-def give_number(version: ActivityVersion, write: Write) -> None:
+def give_number(version: ActivityVersion, write: WriteContext) -> None:
     """業務登録番号: unique when present, never taken away from a business that has one."""
     if not version.number_as_printed or version.activity.number:
         return
     number = business_number.parse(version.number_as_printed).number
     try:
-        version_writes.store(version.activity, write, number=number)
+        version_writes.validate_and_save(version.activity, write, number=number)
     except (ValidationError, IntegrityError) as refusal:  # the latter when it was given at the same moment
         if not Activity.objects.filter(number=number).exists():
             raise

@@ -15,7 +15,7 @@ from django.db.models import Exists, QuerySet
 from nerima_core.common.business_number import BusinessNumberError, parse
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.exchange.batches import Batch
-from nerima_core.printing import standing
+from nerima_core.printing import status_mark
 from nerima_core.printing.cells import Filler, Values
 from nerima_core.printing.sheets import Sheet
 from registry.activities import links
@@ -191,5 +191,5 @@ SHEET = Sheet(
     form_date=lambda version: version.registered_on,
     label=lambda version: f"{version.activity.number or ''} {version.name}".strip(),
     complete=complete,
-    standing=lambda version, day: standing.mark(version, day, version.get_status_display()),
+    standing=lambda version, day: status_mark.mark(version, day, version.get_status_display()),
 )

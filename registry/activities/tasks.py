@@ -5,8 +5,8 @@ from typing import Any
 from django.urls import reverse_lazy
 
 from nerima_core.web.tasks import Drafts, Priority, Task, TaskSource, register
-from registry.activities.copies.tasks import OutdatedCopies
-from registry.activities.misfits.tasks import Misfits, WatchedMisfits
+from registry.activities.consistency.tasks import Misfits, WatchedMisfits
+from registry.activities.entry_updates.tasks import OutdatedCopies
 from registry.activities.models import ActivityVersion
 from registry.activities.plan_change_tasks import PlanChangesToAccept, PlanChangesToApprove
 from registry.filing.states import ActivityStatus

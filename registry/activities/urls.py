@@ -3,7 +3,7 @@
 from django.urls import path
 
 from nerima_core.web.menu import in_menu
-from registry.activities import correction_views, list_views, paper_views, reading, scan_views, views
+from registry.activities import correction_views, field_display, list_views, paper_views, scan_views, views
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.purpose_notices import views as notice_views
 from registry.activities.transfers import views as transfer_views
@@ -23,7 +23,9 @@ urlpatterns = in_menu(
         views.RequestActivityAbolitionView.as_view(),
         name="request_activity_abolition",
     ),
-    *step_urls(ACTIVITIES, queryset=views.VERSION_ROWS, template_name="registry/step.html", read_lines=reading.lines),
+    *step_urls(
+        ACTIVITIES, queryset=views.VERSION_ROWS, template_name="registry/step.html", read_lines=field_display.lines
+    ),
     path("versions/<int:pk>/abolish/", views.AbolishActivityView.as_view(), name="abolish_activity"),
     path("versions/<int:pk>/forms/", paper_views.EditCollectingFormsView.as_view(), name="edit_collecting_forms"),
     path("versions/<int:pk>/scans/new/", scan_views.AttachActivityScanView.as_view(), name="attach_activity_scan"),

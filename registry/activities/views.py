@@ -7,16 +7,16 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 
-from nerima_core.common.views import as_of
+from nerima_core.common.views import requested_date
 from nerima_core.organization.models import User
-from nerima_core.web.editing import ServiceFormView
-from registry.activities import impact_paper, offers, presenting, reading, services
+from nerima_core.web.service_views import ServiceFormView
+from registry.activities import field_display, impact_paper, offers, presenting, services
+from registry.activities.consistency import dependent_rows
+from registry.activities.consistency.queries import marks
 from registry.activities.forms import AbolishActivityForm, NumberForm
 from registry.activities.impact_subjects import of_activity
-from registry.activities.misfits import leftovers
-from registry.activities.misfits.queries import marks
 from registry.activities.models import ActivityVersion
-from registry.activities.number_offers import NumberOfferView
+from registry.activities.number_conflicts import NumberOfferView
 from registry.filing.procedure import transitions
 from registry.filing.procedure import views as steps
 from registry.filing.timeline import timeline_of
@@ -25,12 +25,12 @@ from registry.filing.timeline import timeline_of
 def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     """業務登録: the version in force on a day, its earlier versions, and what may be done next."""
     today = timezone.localdate()
-    asked = as_of(request)
+    asked = requested_date(request)
     page = presenting.ActivityPage(request.user, pk, asked.day, today, request.GET)
     activity = page.activity
     context = page.context(request, asked) | {"misfits": marks(request.user, activity, today)}
     if page.registered and (last := page.registered[0]).abolished_on:  # the notice of the abolition leads here
-        context["leftovers"] = leftovers.hanging_on(request.user, activity.pk, max(today, last.abolished_on))
+        context["leftovers"] = dependent_rows.hanging_on(request.user, activity.pk, max(today, last.abolished_on))
         context["offers"] = offers.shown(request.user, last) if context["leftovers"] else []
     elif page.undecided:
         context["ending"] = steps.links_to(transitions.ending_with(page.undecided))
@@ -58,14 +58,14 @@ class ActivityStepView(VersionFormView):
     def page_context(self, form: Any) -> dict[str, Any]:
         subject = of_activity(self.object.activity, self.object.name)
         impact = impact_paper.notice_for(self.user, subject, self.today) if self.shows_impact else ""
-        return {"lines": reading.lines(self.object), "impact": impact}
+        return {"lines": field_display.lines(self.object), "impact": impact}
 
 
 def ending_context(user: User, version: ActivityVersion, on: date, today: date) -> dict[str, Any]:
     """For a request for 廃止: what ends with the activity, and what else hangs on it. Each is listed once."""
     rows = transitions.ending_with(version, on)
     ended = {timeline_of(row).url(one) for row in rows for one in timeline_of(row).line(row)}
-    hanging = leftovers.hanging_on(user, version.activity_id, today)
+    hanging = dependent_rows.hanging_on(user, version.activity_id, today)
     left = [one for one in hanging if one.url not in ended]
     return {"ending": steps.links_to(rows), "leftovers": left, "is_request": True, "offers": []}
 
@@ -87,7 +87,7 @@ class AbolishActivityView(steps.AbolishView, ActivityStepView):
     success_message = "業務を廃止しました。"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        hanging = leftovers.hanging_on(self.user, self.object.activity_id, self.today)
+        hanging = dependent_rows.hanging_on(self.user, self.object.activity_id, self.today)
         return super().page_context(form) | {"leftovers": hanging, "offers": offers.shown(self.user, self.object)}
 
 
@@ -102,4 +102,4 @@ class RequestActivityAbolitionView(steps.RequestAbolitionView, AbolishActivityVi
         first = max(self.today, self.object.valid_from) + timedelta(days=1)
         found = (one.abolition_obstacle(self.object.activity_id, self.user) for one in transitions.REGISTERS.values())
         ending = ending_context(self.user, self.object, first, self.today)
-        return {"lines": reading.lines(self.object), "obstacle": "".join(found)} | ending
+        return {"lines": field_display.lines(self.object), "obstacle": "".join(found)} | ending

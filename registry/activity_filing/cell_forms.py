@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from django import forms
 
-from nerima_core.common.forms import WardModelForm
+from nerima_core.common.forms import ProjectModelForm
 from nerima_core.history.conflicts import Difference, differing_fields
 from nerima_core.organization.models import User
 from nerima_core.web.interview import Block, Question
@@ -38,7 +38,7 @@ def _changed_values(form: forms.BaseForm, version: Version, blocks: Sequence[Blo
 class CellEditor:
     """Cuts an editor's `form` down to the question of one cell."""
 
-    def __init__(self, form: WardModelForm, version: Version, question: Question, user: User) -> None:
+    def __init__(self, form: ProjectModelForm, version: Version, question: Question, user: User) -> None:
         self.form = form
         self.version = version
         self.label = question.label

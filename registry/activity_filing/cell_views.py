@@ -6,9 +6,9 @@ from django.contrib import messages
 from django.forms import BaseForm, HiddenInput, IntegerField
 from django.http import Http404
 
-from nerima_core.common.forms import WardModelForm
+from nerima_core.common.forms import ProjectModelForm
 from nerima_core.history.errors import DomainError
-from nerima_core.web.forms import text_box
+from nerima_core.web.forms import textarea_field
 from registry.activities import impact_paper
 from registry.activities.forms import ActivityForm
 from registry.activities.impact_subjects import of_activity
@@ -39,7 +39,7 @@ class EntryCellView(VersionView, CellView[Version]):
 
     def get_question(self) -> cell_forms.CellEditor:
         asked = cells.find_question(self.object, self.key)  # first, so that the form's copy has what this loads
-        form = cast(WardModelForm, self.get_form_class()(**self.get_form_kwargs()))
+        form = cast(ProjectModelForm, self.get_form_class()(**self.get_form_kwargs()))
         return cell_forms.CellEditor(form, self.object, asked, self.user)
 
     def has_own_lock(self) -> bool:
@@ -124,7 +124,7 @@ class ReviseEntryView(EntryCellView, ChangeView[Version]):
     def get_question(self) -> cell_forms.CellEditor:
         question = super().get_question()
         add_start(question.form, self.object)
-        question.form.fields["reason"] = text_box("変更の理由", 2)
+        question.form.fields["reason"] = textarea_field("変更の理由", 2)
         question.form.fields["lock"] = IntegerField(widget=HiddenInput, initial=self.object.lock)
         return question
 

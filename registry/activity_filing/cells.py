@@ -12,10 +12,10 @@ from django.utils import timezone
 from nerima_core.organization.models import User
 from nerima_core.printing.errors import NoLayout
 from nerima_core.web.interview import Question
-from nerima_core.web.sheet_margins import Cell, SheetCells, read_sheet
+from nerima_core.web.sheet_cells import Cell, SheetCells, read_sheet
 from registry.activities import sheets as activity_sheets
 from registry.activities.custom_fields.values import required_fields
-from registry.activities.kind_proposals import proposal_note
+from registry.activities.kind_suggestions import proposal_note
 from registry.activities.models import ActivityVersion
 from registry.activity_filing import forms
 from registry.activity_filing.cell_forms import CellEditor

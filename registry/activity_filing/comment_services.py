@@ -4,7 +4,7 @@ from typing import cast
 
 from django.db import transaction
 
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import User
 from registry.activities.models import ActivityVersion
 from registry.activity_filing.cells import AnswerLine
@@ -19,7 +19,7 @@ from registry.filing.sheets.comment_services import store_reply, write_comment
 def comment_on_cell(cell: AnswerLine, *, text: str, actor: User) -> None:
     """Replace what the reviewer has said of the cell in this review. Raises NotPermitted."""
     action = f"review_{kind_of(cell.version).code}"
-    version = locked(cell.version, actor, action)
+    version = lock_and_authorize(cell.version, actor, action)
     own = {"cell": cell.key, "written_by": actor, "state": CommentState.UNDER_REVIEW}
     column = "activity_version" if isinstance(version, ActivityVersion) else "file_version"
     comment = version.comments.filter(**own).first() or CellComment(**own, **{column: version})
@@ -30,7 +30,7 @@ def comment_on_cell(cell: AnswerLine, *, text: str, actor: User) -> None:
 def reply_to_comment(version: Version, *, comment: int, reply: str, actor: User) -> CellComment:
     """修正せずに回答. Raises NotPermitted, and DomainError as `store_reply`."""
     action = f"reply_on_{kind_of(version).code}"
-    told = find_comment(locked(version, actor, action), comment)
+    told = find_comment(lock_and_authorize(version, actor, action), comment)
     store_reply(told, reply=reply, actor=actor, action=action)
     return cast(CellComment, told)
 

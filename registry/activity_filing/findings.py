@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from registry.activities.models import ActivityVersion
 from registry.activity_filing.cells import question_url, questions_of
 from registry.activity_filing.facts import Version, facts_of, files_of, is_same
@@ -30,7 +30,7 @@ def findings_of(parts: Sequence[Version], comments: Sequence[PlacedComment]) -> 
     if isinstance(lead, ActivityVersion) and lead.is_searchable and is_new(lead) and not files_of([lead.activity_id]):
         words = f"探せる形で保有する業務ですが、ファイルがありません。{_PRINTS_NO_FILE}"
         yield _finding(lead, "keeping", "保有の方法", words)
-    if isinstance(lead, PersonalFileVersion) and modules.is_on("activities") and not lead.activities:
+    if isinstance(lead, PersonalFileVersion) and features.is_on("activities") and not lead.activities:
         words = "ファイルを利用する業務が選択されていません。業務登録票には、このファイルが反映されません。"
         yield _finding(lead, "business", "利用する業務", words)
     for file in files:

@@ -7,16 +7,16 @@ from django.http import QueryDict
 from django.utils import timezone
 
 from nerima_core.common import persons
-from nerima_core.common.forms import WardForm, WardModelForm
+from nerima_core.common.forms import ProjectForm, ProjectModelForm
 from nerima_core.common.wareki import format_date
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import Department, User
-from nerima_core.web.forms import area
+from nerima_core.web.forms import textarea_widget
 from nerima_core.web.interview import CHIPS, Block, Question
 from nerima_core.web.routes import link_to
-from registry.activities import reading
+from registry.activities import field_display
 from registry.activities.custom_fields import values as custom_values
-from registry.activities.kind_proposals import proposal_note
+from registry.activities.kind_suggestions import proposal_note
 from registry.activities.models import ActivityVersion
 from registry.activity_filing.change_choices import RECORD_CHOICES
 from registry.activity_filing.facts import KEEPING, Version, answers_of, current
@@ -75,7 +75,9 @@ def text_of(version: Version, question: Question) -> str:
     values = answers_of(version, question.fields)
     if question.choices:
         return question.choices[values["keeping"]].label if values["keeping"] else ""
-    texts = [(shown if kind_of(version) is FILE else reading.shown)(name, value) for name, value in values.items()]
+    texts = [
+        (shown if kind_of(version) is FILE else field_display.shown)(name, value) for name, value in values.items()
+    ]
     return "／".join(filter(None, texts)) or (
         "なし" if question.key in ("recipients", "exclusions", "withholding") else ""
     )
@@ -83,7 +85,7 @@ def text_of(version: Version, question: Question) -> str:
 
 def applies(question: Question, version: Version) -> bool:
     if question.key == "business":
-        return modules.is_on("activities")
+        return features.is_on("activities")
     if question.key == "invitation":
         is_undecided = isinstance(version, PersonalFileVersion) and version.invites_proposals is None
         return is_undecided or (is_new(version) and invites_proposals(timezone.localdate()))
@@ -95,11 +97,11 @@ def applies(question: Question, version: Version) -> bool:
         return version.has_my_number is not None and not version.valid_from
     if question.key in ("start", "file_start") and version.valid_from:  # one that is to come is moved, not changed
         return version.valid_from <= timezone.localdate()
-    return question.when != "new" or kind_of(version) is FILE or (modules.is_on("files") and is_new(version))
+    return question.when != "new" or kind_of(version) is FILE or (features.is_on("files") and is_new(version))
 
 
 def ask(
-    form: WardModelForm,
+    form: ProjectModelForm,
     version: Version,
     asked: Sequence[Question],
     *,
@@ -135,7 +137,7 @@ def ask(
         field = PersonsField if kind_of(version) is FILE else forms.CharField
         form.fields["persons"] = field(label="人数", max_length=60, required=False)
     if "recipients" in keys and in_rows and is_new(version):
-        form.fields["recipients"] = RecipientsField(label="経常的提供先", widget=area(2), required=is_strict)
+        form.fields["recipients"] = RecipientsField(label="経常的提供先", widget=textarea_widget(2), required=is_strict)
         added.append("recipients")
     form.initial.update(answers_of(version, added) if version.pk else {})
     form.needed = frozenset([*needed_of(version), *(added if is_new(version) else [])]).difference(known)
@@ -144,7 +146,7 @@ def ask(
     return [_block(form, version, one, in_rows) for one in asked]
 
 
-def _ask_yes_or_no(form: WardModelForm, version: Version, name: str, words: Sequence[str], is_strict: bool) -> None:
+def _ask_yes_or_no(form: ProjectModelForm, version: Version, name: str, words: Sequence[str], is_strict: bool) -> None:
     """The column defaults to False, which is not served as the answer of a draft that was never saved."""
     unanswered = None if name == "invites_proposals" else False
     form.fields[name] = forms.TypedChoiceField(
@@ -173,7 +175,7 @@ def _block(form: forms.BaseForm, version: Version, question: Question, in_rows: 
     return Block(question, heading, fields or more, more if fields else [])
 
 
-def narrow(form: WardModelForm, blocks: Sequence[Block], *kept: str) -> None:
+def narrow(form: ProjectModelForm, blocks: Sequence[Block], *kept: str) -> None:
     """Drop the fields that the page does not ask, so that their values stay as they are."""
     names = {*kept, *(field.name for one in blocks for field in one.all_fields)}
     if getattr(form.instance, "has_other_number", False) and "number_as_printed" not in names:
@@ -218,7 +220,7 @@ def activity_field(user: User) -> forms.ModelChoiceField:
     return forms.ModelChoiceField(rows, label="業務", required=False, empty_label="選択してください")
 
 
-class SubjectForm(WardForm):
+class SubjectForm(ProjectForm):
     """変更する: which 業務, file or 記録票. Its choices are the URLs of their pages."""
 
     subject = forms.ChoiceField(label="変更する業務・個人情報ファイル")

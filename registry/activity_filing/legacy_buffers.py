@@ -7,12 +7,12 @@ from django.contrib import messages
 from django.http import HttpResponse
 from django.views.decorators.http import require_POST
 
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.models import User
 from registry.activity_filing.facts import Version
-from registry.activity_filing.questions import ACTIVITY, Kind, check_url, kind_of, label_of, url_for
+from registry.activity_filing.questions import ACTIVITY, RegisterKind, check_url, kind_of, label_of, url_for
 from registry.filing.procedure import transitions
 from registry.filing.sheets import legacy_buffers
 
@@ -44,8 +44,8 @@ def unsaved_text(user: User, drafts: list[Version]) -> legacy_buffers.UnsavedTex
 
 
 @require_POST
-def discard_buffer(request: SignedInRequest, pk: int, kind: Kind) -> HttpResponse:
+def discard_buffer(request: SignedInRequest, pk: int, kind: RegisterKind) -> HttpResponse:
     draft = rules.find(kind.model.objects.all(), request.user, f"discard_buffer_of_{kind.code}", pk=pk)
     legacy_buffers.discard(request.user, _by_editor(transitions.parts_of(draft)))
     messages.success(request, "一時保存を破棄しました。")
-    return go_to(request, check_url(draft))
+    return htmx_redirect(request, check_url(draft))

@@ -12,14 +12,13 @@ from django.shortcuts import redirect
 from django.views import View
 from django.views.decorators.http import require_safe
 
-from nerima_core.common.forms import WardModelForm
-from nerima_core.common.views import answer_form, go_to
-from nerima_core.organization import modules, rules
+from nerima_core.common.forms import ProjectModelForm
+from nerima_core.common.views import htmx_redirect, render_form
+from nerima_core.organization import features, rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.models import Department, Role
 from nerima_core.web import menu_counts
 from nerima_core.web.base import PageMixin
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.interview import (
     Block,
     Group,
@@ -33,6 +32,7 @@ from nerima_core.web.interview import (
     paused,
     unread_on,
 )
+from nerima_core.web.service_views import ServiceFormView
 from registry.activities.forms import CreateActivityForm
 from registry.activities.services import create_activity
 from registry.activity_filing import cells, forms, services
@@ -79,7 +79,7 @@ class PageView(QuestionsView):
     template_name = "file_register/interview_page.html"
     groups: list[Group[Question]]
     copy_note = ""
-    file_form: WardModelForm | None = None
+    file_form: ProjectModelForm | None = None
     file_blocks: Sequence[Block] = ()
     restored: Mapping[str, object] = {}  # what the last 保存して中断 could not write into the sheets
     faulty: Sequence[BoundField] = ()
@@ -98,7 +98,7 @@ class PageView(QuestionsView):
         sheets = self.kind.model.objects.filter(department__in=self.departments())
         return rules.permitted(sheets, self.user, f"view_{self.kind.model._meta.model_name}")
 
-    def ask(self, form: WardModelForm, version: Version, known: Collection[str] = ()) -> None:
+    def ask(self, form: ProjectModelForm, version: Version, known: Collection[str] = ()) -> None:
         self.groups = groups_of(version)
         asked = [question for group in self.groups for question in group.questions]
         if "department" not in form.fields or form["department"].is_hidden:
@@ -111,7 +111,7 @@ class PageView(QuestionsView):
         if self.kind is ACTIVITY and "keeping" in form.fields:
             self._ask_about_file(companion_of(version))
 
-    def _copied(self, form: WardModelForm, block: Block, source: Version) -> Block:
+    def _copied(self, form: ProjectModelForm, block: Block, source: Version) -> Block:
         said = answers_of(source, [field.name for field in block.all_fields if field.name not in _ASKED_ANEW])
         values = {name: value for name, value in said.items() if value not in (None, "", [])}
         form.initial.update(values)
@@ -199,13 +199,13 @@ class CreateActivityView(PageView):
         self.own = list(self.departments()[:2])
         return initial | {"department": self.own[0].pk} if len(self.own) == 1 else initial
 
-    def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
-        form: WardModelForm = super().get_form(form_class)
+    def get_form(self, form_class: type[ProjectModelForm] | None = None) -> ProjectModelForm:
+        form: ProjectModelForm = super().get_form(form_class)
         if len(self.own) == 1 and Role.OFFICE not in self.user.roles_today:  # which may add a 課 here
             form.fields["department"].widget = HiddenInput()
             form.initial["responsible"] = form.initial.get("responsible") or self.own[0].head_title
         has_activity = False
-        if self.kind is FILE and modules.is_on("activities"):
+        if self.kind is FILE and features.is_on("activities"):
             form.fields["activity"] = forms.activity_field(self.user)
             has_activity = not form.is_bound or any(form.data.get(name) for name in ("activity", "activities"))
         self.ask(form, self.kind.model(), _OF_THE_ACTIVITY if has_activity else ())
@@ -257,8 +257,8 @@ class AnswerView(PageView, VersionView):
         version: Version = self.find(self.kind.model.objects.filter(ends_on=None))
         return version
 
-    def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
-        form: WardModelForm = super().get_form(form_class)
+    def get_form(self, form_class: type[ProjectModelForm] | None = None) -> ProjectModelForm:
+        form: ProjectModelForm = super().get_form(form_class)
         self.ask(form, self.object)
         url = url_for("answer", self.object)
         self.restored = unread_on(self.request, url).get(url, {})
@@ -283,9 +283,11 @@ class ResumeView(PageMixin, View):
     def get(self, request: SignedInRequest, pk: int) -> HttpResponse:
         version = self.find(self.kind.model.objects.all())
         if not rules.may_on(request.user, f"submit_{self.kind.code}", version):
-            return go_to(request, transitions.page_of(version))
+            return htmx_redirect(request, transitions.page_of(version))
         paused_pages = unread_on(request, *(url_for("answer", draft) for draft in drafts_of(version)))
-        return go_to(request, next(iter(paused_pages), "") or cells.first_comment_url(version) or resume_url(version))
+        return htmx_redirect(
+            request, next(iter(paused_pages), "") or cells.first_comment_url(version) or resume_url(version)
+        )
 
 
 @require_safe
@@ -294,4 +296,4 @@ def choose_change(request: SignedInRequest) -> HttpResponse:
     form = forms.SubjectForm(request.GET or None, request.user)
     if form.is_valid():
         return redirect(form.cleaned_data["subject"])
-    return answer_form(request, "file_register/choose_change.html", {"form": form}, invalid=form.is_bound)
+    return render_form(request, "file_register/choose_change.html", {"form": form}, invalid=form.is_bound)

@@ -7,8 +7,8 @@ from typing import Any
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common.forms import WardModelForm
-from nerima_core.organization import modules
+from nerima_core.common.forms import ProjectModelForm
+from nerima_core.organization import features
 from nerima_core.web.interview import Group, Question, read_groups, read_questions
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.forms import EditActivityForm
@@ -25,7 +25,7 @@ from registry.filing.states import UNNAMED, ActivityStatus
 
 
 @dataclass(frozen=True, eq=False)
-class Kind:
+class RegisterKind:
     """`code` ends the names of its routes."""
 
     code: str
@@ -35,12 +35,12 @@ class Kind:
     print_route: str
     model: Any
     fields: Sequence[EntryField]
-    form: type[WardModelForm]  # of a draft
+    form: type[ProjectModelForm]  # of a draft
 
 
 QUESTIONS = read_questions("filing", Question)
 GROUPS = read_groups("filing", QUESTIONS)
-ACTIVITY = Kind(
+ACTIVITY = RegisterKind(
     "activity",
     "業務",
     "登録票",
@@ -50,7 +50,7 @@ ACTIVITY = Kind(
     ACTIVITY_FIELDS,
     EditActivityForm,
 )
-FILE = Kind(
+FILE = RegisterKind(
     "personal_file",
     "個人情報ファイル",
     "単票",
@@ -62,7 +62,7 @@ FILE = Kind(
 )
 
 
-def kind_of(version: Version) -> Kind:
+def kind_of(version: Version) -> RegisterKind:
     return ACTIVITY if isinstance(version, ActivityVersion) else FILE
 
 
@@ -107,7 +107,7 @@ def needed_of(version: Version) -> list[str]:
 def lacks_keeping(version: Version) -> bool:
     """Whether nobody has said yet if this new 業務 has a file."""
     is_unsaid = isinstance(version, ActivityVersion) and version.is_searchable is None
-    return is_unsaid and is_new(version) and modules.is_on("files")
+    return is_unsaid and is_new(version) and features.is_on("files")
 
 
 def drafts_of(version: Version) -> list[Version]:

@@ -15,10 +15,10 @@ from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.paper_approvals import PaperApprovalMissing, works_alone
 from nerima_core.web.forms import StepForm
 from nerima_core.web.paper_approvals import PaperApprovalForm, PaperApprovalMixin, sent_approval
+from registry.activities.consistency.relations import foreseen
 from registry.activities.forms import FilingRegistrationForm
-from registry.activities.misfits.relations import foreseen
 from registry.activities.models import ActivityVersion
-from registry.activities.number_offers import NumberOfferView
+from registry.activities.number_conflicts import NumberOfferView
 from registry.activities.views import ending_context
 from registry.activity_filing.cells import AnswerLine, AnswerSheet, placed_comments, question_url
 from registry.activity_filing.comment_services import comment_on_cell

@@ -9,9 +9,9 @@ from django.utils import timezone
 
 from nerima_core.common import regime
 from nerima_core.common.wareki import BLANK, PartialDate
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department
 from registry.activities import services as activities
 from registry.activities.models import Activity, ActivityVersion
@@ -125,7 +125,7 @@ def answer_cell(
 
     A file's activities are lines, which no column shows. Any save since the `lock` in `values` refuses them.
     """
-    version = locked(version, actor, f"edit_{kind_of(version).code}")
+    version = lock_and_authorize(version, actor, f"edit_{kind_of(version).code}")
     lock = values["lock"] if "activities" in values else version.lock
     for follower in followers:
         follower.refresh_from_db()
@@ -147,7 +147,7 @@ def change_cell(
 
     `values` were typed over the text of `version`. Raises as `version_to_change`.
     """
-    version = locked(version, actor, f"revise_{kind_of(version).code}")
+    version = lock_and_authorize(version, actor, f"revise_{kind_of(version).code}")
     retyped = [name for name in values if name not in ("has_sensitive", "has_my_number")]  # these are asked afresh
     version_to_change(version, lock=lock, starts_on=starts_on, read_cell=lambda read: answers_of(read, retyped))
     day = starts_on or version.valid_from
@@ -222,7 +222,7 @@ def _count(file: PersonalFileVersion, text: str, actor: Actor) -> None:
     if is_new(file):
         count_on(file.file, timezone.localdate(), text, actor)
     else:
-        hold_count(file, text, Write(actor, "edit_personal_file", ""))
+        hold_count(file, text, WriteContext(actor, "edit_personal_file", ""))
 
 
 def _file_name(activity: Version) -> str:

@@ -4,11 +4,11 @@ from django.urls import URLPattern, path
 
 from nerima_core.web.menu import in_menu
 from registry.activity_filing import cell_views, legacy_buffers, question_views, review_views
-from registry.activity_filing.questions import ACTIVITY, FILE, Kind
+from registry.activity_filing.questions import ACTIVITY, FILE, RegisterKind
 from registry.filing.views.review import review_view
 
 
-def _pages(kind: Kind, prefix: str, create: type[question_views.QuestionsView]) -> list[URLPattern]:
+def _pages(kind: RegisterKind, prefix: str, create: type[question_views.QuestionsView]) -> list[URLPattern]:
     version = f"{prefix}/versions/<int:pk>"
     code = kind.code
     approve = review_views.ApproveView.as_view(kind=kind)

@@ -8,15 +8,15 @@ class DisposalConfig(AppConfig):
     verbose_name = "保存年限と廃棄"
 
     def ready(self) -> None:
-        from nerima_core.files import issued
+        from nerima_core.files import issued_pdfs
         from nerima_core.history.casekeys import purge_erased
         from nerima_core.notices import housekeeping, jobs, nightly
         from nerima_core.organization import reassignment
         from nerima_core.printing import sheets
         from registry.disposal import kinds
         from registry.disposal.demo import load_retention
-        from registry.disposal.mentions import disposal_of
         from registry.disposal.models import Disposal, DisposalItem
+        from registry.disposal.proposal_status import disposal_of
         from registry.disposal.proposals import PROPOSALS
         from registry.disposal.services.deciding import NAME
         from registry.disposal.services.jobs import KIND, finish_abandoned, work
@@ -31,7 +31,7 @@ class DisposalConfig(AppConfig):
         reassignment.register(Disposal, LISTS)
         reassignment.register(DisposalItem, DOCUMENTS)
         sheets.register(SHEET)
-        issued.register(SHEET.code, issued_on=lambda disposal: disposal.decided_on)
+        issued_pdfs.register(SHEET.code, issued_on=lambda disposal: disposal.decided_on)
         jobs.register(KIND, work, name=NAME, resumable=True)
         housekeeping.register(finish_abandoned, "中断した廃棄の続行")
         nightly.register(purge_erased, "消去した鍵の完全な削除")

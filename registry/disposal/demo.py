@@ -1,6 +1,6 @@
 """見本の区の保存年限: of the kinds whose documents do not say their own; no source names those of the ward."""
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from registry.disposal.models import KindRetention
 from registry.records.demo.demo import DemoWard

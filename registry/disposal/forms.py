@@ -3,15 +3,15 @@
 from django import forms
 from django.utils import timezone
 
-from nerima_core.web.forms import CaseForm, ReasonForm, day_box
+from nerima_core.web.forms import ReasonForm, TwoColumnForm, date_field
 from registry.disposal.services.drawing_up import TIME_TO_CONFIRM
 from registry.disposal.services.extending import MOST_YEARS
 
 
-class DrawUpForm(CaseForm):
+class DrawUpForm(TwoColumnForm):
     """廃棄予定一覧の作成."""
 
-    due_on = day_box("所管課の確認期限", initial=lambda: timezone.localdate() + TIME_TO_CONFIRM)
+    due_on = date_field("所管課の確認期限", initial=lambda: timezone.localdate() + TIME_TO_CONFIRM)
 
 
 class ExtendForm(ReasonForm):
@@ -32,7 +32,7 @@ class ExtendForm(ReasonForm):
     field_order = ["years", "reason"]
 
 
-class DecideForm(CaseForm):
+class DecideForm(TwoColumnForm):
     """廃棄の決定: the tick is the button's guard."""
 
     is_understood = forms.BooleanField(label="廃棄した内容は復元できないことを確認しました")

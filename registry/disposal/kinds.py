@@ -11,7 +11,7 @@ from django.db.models import Model, Q, QuerySet
 
 from nerima_core.files.models import StoredFile
 from nerima_core.history.casekeys import CaseKey
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @dataclass(frozen=True)

@@ -8,10 +8,10 @@ from django.db.models import Count, F, Min, Q
 from django.urls import reverse
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.pages import HasPage
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.validators import reason_text
 from nerima_core.history.casekeys import CaseKey
-from nerima_core.history.keyed_texts import KeyedTextField
+from nerima_core.history.encrypted_texts import KeyedTextField
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped

@@ -8,7 +8,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.organization.charge_holders import SECTION_STAFF
 from nerima_core.organization.models import Ward
 from nerima_core.web.tasks import Calendar, Priority, Task, TaskSource, register
-from nerima_core.web.tasks.arrivals import latest
+from nerima_core.web.tasks.start_dates import latest
 from registry.disposal.models import Disposal, DisposalItem, DisposalStatus, KindRetention
 
 _CALENDAR = Calendar("disposal", "廃棄予定の文書の確認", 150)

@@ -18,12 +18,12 @@ from nerima_core.common.templatetags.ui import chip
 from nerima_core.notices.models import Job
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
-from nerima_core.web.columns import DATE, NUMBER, Column, Kind, extra_column
-from nerima_core.web.editing import ActionView, ServiceFormView
+from nerima_core.web.columns import DATE, NUMBER, Column, ColumnKind, extra_column
 from nerima_core.web.filters import LinkFilter, ParameterFilter, SelectFilter
 from nerima_core.web.forms import MoveDueForm, ReasonForm
 from nerima_core.web.lists import ListView
 from nerima_core.web.paper_approvals import PaperApprovalMixin, sent_approval
+from nerima_core.web.service_views import ActionView, ServiceFormView
 from nerima_core.web.sheets import sheet_html, sheet_pdf
 from registry.disposal import kinds
 from registry.disposal.forms import DecideForm, DrawUpForm, ExtendForm
@@ -153,7 +153,7 @@ class ViewDisposalView(ListView):
             Column("保存年限", "years_words", DATE),
             Column("状態", "state_words", html=_item_state_cell, export_value=lambda row: _released(row.state_words)),
             Column("延長の理由", "reason"),
-            extra_column("所管課が確認した日", "confirmed_on", Kind.DATE),
+            extra_column("所管課が確認した日", "confirmed_on", ColumnKind.DATE),
         ]
 
     def page_context(self, page: ListPage) -> dict[str, Any]:

@@ -11,7 +11,7 @@ class FileRegisterConfig(AppConfig):
         from nerima_core.exchange import batches, registers
         from nerima_core.printing import sheets
         from registry.activities.links import register_link_count
-        from registry.file_register import copies  # noqa: F401  declares its sources
+        from registry.file_register import entry_update_sources  # noqa: F401  declares its sources
         from registry.file_register.impact import register_impact
         from registry.file_register.links import FILE_LINKS
         from registry.file_register.resources import PersonalFileResource

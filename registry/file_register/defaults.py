@@ -5,7 +5,7 @@ from datetime import date
 
 from django.db.models import Count, QuerySet
 
-from nerima_core.common import counter
+from nerima_core.common import service_counter
 from nerima_core.common.municipality import Municipality, current
 from nerima_core.common.text import name_key
 from nerima_core.organization.models import Department
@@ -87,7 +87,7 @@ def _request_office(files: QuerySet, day: date) -> str:
     ours, typed = current(), _common_office(files)
     if not ours.address or name_key(ours.address) in name_key(typed):
         return typed
-    return settings_office(ours, counter.given("place", day))
+    return settings_office(ours, service_counter.given("place", day))
 
 
 def settings_office(ours: Municipality, place: str) -> str:

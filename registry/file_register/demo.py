@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any
 
 from nerima_core.exchange.lives import Life
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Department
 from nerima_core.organization.municipality import organ_name

@@ -5,11 +5,11 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from nerima_core.common.forms import WardModelForm
+from nerima_core.common.forms import ProjectModelForm
 from nerima_core.organization import rules
+from nerima_core.organization.feature_fields import hide_links
 from nerima_core.organization.models import Department, Role, User
-from nerima_core.organization.module_fields import hide_links
-from nerima_core.web.forms import ECHO, area
+from nerima_core.web.forms import ECHO, textarea_widget
 from registry.activities.custom_fields.forms import add_custom_fields
 from registry.activities.models import ActivityVersion
 from registry.file_register.activity_lines import ActivityLinesField, as_lines
@@ -59,7 +59,7 @@ def _ticks(label: str, choices: list[tuple[str, str]], help_text: str = "") -> f
     )
 
 
-class PersonalFileForm(WardModelForm):
+class PersonalFileForm(ProjectModelForm):
     """個人情報ファイルの内容: what a department fills in."""
 
     optional_notes = {
@@ -93,19 +93,19 @@ class PersonalFileForm(WardModelForm):
         model = PersonalFileVersion
         fields = EDITABLE
         widgets = {
-            "purpose": area(4),
-            "items": area(4),
-            "scope": area(3),
-            "collection_method": area(2),
-            "recipients": area(2),
-            "request_office": area(2),
-            "special_procedure": area(2),
-            "proposal_office": area(2),
-            "anonymised_summary": area(2),
-            "anonymised_office": area(2),
-            "remarks": area(2),
-            "published_items": area(3),
-            "withholding_reason": area(2),
+            "purpose": textarea_widget(4),
+            "items": textarea_widget(4),
+            "scope": textarea_widget(3),
+            "collection_method": textarea_widget(2),
+            "recipients": textarea_widget(2),
+            "request_office": textarea_widget(2),
+            "special_procedure": textarea_widget(2),
+            "proposal_office": textarea_widget(2),
+            "anonymised_summary": textarea_widget(2),
+            "anonymised_office": textarea_widget(2),
+            "remarks": textarea_widget(2),
+            "published_items": textarea_widget(3),
+            "withholding_reason": textarea_widget(2),
             "held_from": forms.TextInput(attrs=ECHO),
         }
         help_texts = {

@@ -6,7 +6,7 @@ from nerima_core.administration.master_data.registry import Group, Master, Occas
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.columns import Column
-from registry.activities.copies import queries
+from registry.activities.entry_updates import queries
 from registry.file_register.defaults import COUNTERS, present_counters
 from registry.file_register.models import FilePolicy
 from registry.file_register.policy_forms import FilePolicyForm

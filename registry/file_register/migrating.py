@@ -16,7 +16,7 @@ from nerima_core.common import persons
 from nerima_core.exchange.cells import day_of
 from nerima_core.exchange.lives import ACTION, Faults, Life, LifeWriter
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.file_register.kinds import WithheldPart
 from registry.file_register.models import FileActivity, FileCount, PersonalFile, PersonalFileVersion

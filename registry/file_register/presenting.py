@@ -10,8 +10,8 @@ from django.http import QueryDict
 
 from nerima_core.common import regime
 from nerima_core.common.wareki import format_date
-from nerima_core.history.stories import Story
-from nerima_core.organization import modules, rules
+from nerima_core.history.record_history import RecordHistory
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import Department, User
 from registry.activities.custom_fields.values import INTERNAL_MARK
 from registry.activities.models import ActivityTransfer, ActivityVersion
@@ -91,7 +91,7 @@ class FilePage(EntryPage):
         self.withheld = withheld_lines(shown)
         self.old_lines = old_lines(shown)
         self.businesses = _business_links(shown, today)
-        self.takes_businesses = modules.is_on("activities")
+        self.takes_businesses = features.is_on("activities")
         if self.takes_businesses:
             self._foresee_transfer(day, today)
         if _prints(shown, day):
@@ -174,9 +174,9 @@ def visible_versions(user: User, file: PersonalFile) -> QuerySet:
     return in_sight(file.versions.filter(is_published_copy=False), user).select_related("file")
 
 
-def story(user: User, file: PersonalFile) -> Story:
+def story(user: User, file: PersonalFile) -> RecordHistory:
     """Of the file, the versions that `user` may see, their activities and scans, its counts and public entries."""
     versions = list(visible_versions(user, file))
     links = FileActivity.objects.filter(version__in=versions).order_by("pk")
     counts = file.counts.filter(Q(version=None) | Q(version__in=versions))
-    return Story(versions, [file, *links, *counts, *file.public_entries.all(), *SCANS.every(versions)])
+    return RecordHistory(versions, [file, *links, *counts, *file.public_entries.all(), *SCANS.every(versions)])

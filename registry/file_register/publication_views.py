@@ -7,8 +7,8 @@ from django.db.models import Model
 from django.utils.functional import cached_property
 
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.forms import ECHO, StepForm
+from nerima_core.web.service_views import ServiceFormView
 from registry.file_register.services import bulk_publishing
 
 

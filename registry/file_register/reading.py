@@ -8,7 +8,7 @@ from nerima_core.history.conflicts import Difference
 from nerima_core.history.conflicts import conflicts as fields_in_conflict
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.custom_fields.forms import custom_conflicts
-from registry.activities.reading import Line, custom_lines
+from registry.activities.field_display import FieldDisplay, custom_lines
 from registry.file_register.activity_lines import as_lines
 from registry.file_register.kinds import EXCLUSIONS, FileKind, WithheldPart
 from registry.file_register.models import PersonalFileVersion
@@ -46,25 +46,25 @@ def shown(name: str, value: Any) -> str:
     return value.told() if hasattr(value, "told") else str(value)
 
 
-def old_lines(version: PersonalFileVersion) -> list[Line]:
+def old_lines(version: PersonalFileVersion) -> list[FieldDisplay]:
     """The four items of the ordinance's registration (domain §1.9)."""
-    return [Line(label, getattr(version, name)) for name, label in _OLD_LABELS.items()]
+    return [FieldDisplay(label, getattr(version, name)) for name, label in _OLD_LABELS.items()]
 
 
-def lines_beside(version: PersonalFileVersion) -> list[Line]:
+def lines_beside(version: PersonalFileVersion) -> list[FieldDisplay]:
     """Return what is filled in beside the standard items of the 単票."""
     labels = {name: str(_field(name).verbose_name) for name in _BESIDE}
     if version.status == ActivityStatus.WITHDRAWN:
         labels["held_from"] = "届け出た保有開始日"
-    found = [Line(label, shown(name, getattr(version, name))) for name, label in labels.items()]
+    found = [FieldDisplay(label, shown(name, getattr(version, name))) for name, label in labels.items()]
     found += custom_lines(version)
     return [line for line in found if line.text]
 
 
-def withheld_lines(version: PersonalFileVersion) -> list[Line]:
+def withheld_lines(version: PersonalFileVersion) -> list[FieldDisplay]:
     """記載しない事項 with what stands in the register: no sheet and no public page shows it."""
     return [
-        Line(f"{_field(part.value).verbose_name}（{part.partly}）", getattr(version, part.value))
+        FieldDisplay(f"{_field(part.value).verbose_name}（{part.partly}）", getattr(version, part.value))
         for part in WithheldPart
         if part in version.withheld_parts
     ]
@@ -100,7 +100,7 @@ def _businesses(version: PersonalFileVersion) -> str:
     return "、".join(as_lines(version.activities))
 
 
-def step_lines(version: PersonalFileVersion) -> list[Line]:
+def step_lines(version: PersonalFileVersion) -> list[FieldDisplay]:
     """What stands beside a step: the four items that identify a file, and what is kept out of the register."""
-    department = Line("所管課", version.department.full_name)
+    department = FieldDisplay("所管課", version.department.full_name)
     return [department, *old_lines(version), *lines_beside(version)]

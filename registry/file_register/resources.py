@@ -11,7 +11,7 @@ from django.utils import timezone
 from tablib import Dataset
 
 from nerima_core.common.business_number import BusinessNumberError, parse
-from nerima_core.common.plausibility.kinds import Kind
+from nerima_core.common.plausibility.kinds import ValueKind
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange.cells import (
     Answer,
@@ -98,7 +98,7 @@ class Businesses(Text):
 class Counts(Lines):
     """本人の数: a line for each day on which somebody counted."""
 
-    is_dated, kind = True, Kind.COUNT
+    is_dated, kind = True, ValueKind.COUNT
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
         """The lines, days as ISO text. ValueError for one that the register would refuse."""

@@ -8,7 +8,7 @@ from django.db.models import Q
 
 from nerima_core.common import regime
 from nerima_core.exchange.batches import Batch
-from nerima_core.printing import standing
+from nerima_core.printing import status_mark
 from nerima_core.printing.cells import Filler, Values
 from nerima_core.printing.sheets import Sheet
 from registry.activities.custom_fields import sheets as custom_sheets
@@ -80,7 +80,7 @@ def has_sheet(version: PersonalFileVersion) -> bool:
 
 def _standing(version: PersonalFileVersion, day: date) -> str:
     state = "公表した内容の控え" if version.is_published_copy else version.get_status_display()
-    return standing.mark(version, day, state)
+    return status_mark.mark(version, day, state)
 
 
 BATCH = Batch(

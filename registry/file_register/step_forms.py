@@ -9,7 +9,7 @@ from django.db.models import F
 
 from nerima_core.common import persons
 from nerima_core.organization.models import Department
-from nerima_core.web.forms import StepForm, area
+from nerima_core.web.forms import StepForm, textarea_widget
 from registry.activities.models import Activity, ActivityVersion
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PersonalFileVersion, PublicEntry
@@ -41,7 +41,7 @@ class RenameSectionForm(StepForm):
         required=False,
         help_text="単票に記載する改正後の名称。空欄のときは、選択した所管課の名称になります。",
     )
-    reason = forms.CharField(label="理由", widget=area(2), help_text="例：令和5年4月1日の組織改正のため")
+    reason = forms.CharField(label="理由", widget=textarea_widget(2), help_text="例：令和5年4月1日の組織改正のため")
 
     optional_notes = {"organ_name": "任意", "section_name": "任意"}
 
@@ -81,7 +81,7 @@ class CountPersonsForm(StepForm):
 class CorrectCountForm(CountPersonsForm):
     """本人の数の訂正: the figure, its day and its note."""
 
-    reason = forms.CharField(label="訂正の理由", widget=area(3))
+    reason = forms.CharField(label="訂正の理由", widget=textarea_widget(3))
 
 
 class PublishEntryForm(StepForm):
@@ -93,7 +93,7 @@ class PublishEntryForm(StepForm):
     reason = forms.CharField(
         label="掲載の要否と異なる公表の理由",
         required=False,
-        widget=area(2),
+        widget=textarea_widget(2),
         help_text="掲載の要否のとおりの場合は、確認欄の選択と理由は不要です。",
     )
 

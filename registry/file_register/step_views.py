@@ -7,7 +7,7 @@ from django.utils.functional import cached_property
 
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.wareki import format_date
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 from registry.activities import impact_paper
 from registry.file_register import duties, presenting, reading
 from registry.file_register.impact import of_file

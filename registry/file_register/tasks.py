@@ -7,15 +7,15 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse, reverse_lazy
 
 from nerima_core.common.municipality import localize
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Drafts, Priority, Task, TaskSource, register
 from nerima_core.web.tasks.sources import RETURNED_FIRST
-from registry.activities.copies.queries import taken_care_of
+from registry.activities.entry_updates.queries import taken_care_of
 from registry.file_register import duties
-from registry.file_register.copies import SectionNames, TransferredNames
 from registry.file_register.duties import Duty, DutyKind
 from registry.file_register.duty_days import arose_on, with_duty_days
+from registry.file_register.entry_update_sources import SectionNames, TransferredNames
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.publication import Outcome
 from registry.filing.states import ActivityStatus
@@ -124,7 +124,7 @@ class FilesWithoutActivity(Files):
     actions = ("link_file_activity",)
 
     def is_offered(self) -> bool:
-        return modules.is_on("activities") and super().is_offered()
+        return features.is_on("activities") and super().is_offered()
 
     def rows(self) -> QuerySet:
         links = FileActivity.objects.filter(version=OuterRef("pk"), is_linked=True)

@@ -16,19 +16,19 @@ from nerima_core.common.limits import holds_overlong_text
 from nerima_core.common.paging import ListPage, page_of
 from nerima_core.common.templatetags.ui import chip
 from nerima_core.common.templatetags.wording import wareki_plain
-from nerima_core.common.views import as_of
+from nerima_core.common.views import requested_date
 from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of, name_of
 from nerima_core.web.batches import print_as_job
-from nerima_core.web.columns import ASCENDING, NUMBER, Column, Kind, field_columns
+from nerima_core.web.columns import ASCENDING, NUMBER, Column, ColumnKind, field_columns
 from nerima_core.web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from nerima_core.web.routes import link_to
 from nerima_core.web.sheets import sheet_pdf
-from nerima_core.web.versions import found_by_old, state_chips, state_text
+from nerima_core.web.version_columns import found_by_old, state_chips, state_text
 from nerima_core.web.word import sheet_word
+from registry.activities.consistency.queries import marks
 from registry.activities.custom_fields.lists import with_custom_columns
-from registry.activities.misfits.queries import marks
 from registry.activities.models import Activity
 from registry.file_register import duties, listing, presenting, sheets
 from registry.file_register.kinds import PublicRegister
@@ -72,12 +72,12 @@ class PersonalFileListView(RegisterListView):
         ),
         Column(
             "所管課", "version.holder_name", tooltip="version.holder_full_name", heading=ASCENDING,
-            expression="holder_full_name", kind=Kind.CHOICE,
+            expression="holder_full_name", kind=ColumnKind.CHOICE,
         ),
         Column(
             "本人の数", lambda row: row.version.count_text or "未記入", NUMBER, html=_count_cell, expression="lowest"
         ),
-        Column("掲載の要否", "decision.outcome.label", kind=Kind.CHOICE),
+        Column("掲載の要否", "decision.outcome.label", kind=ColumnKind.CHOICE),
         Column(
             "公表", _register_text, html=_register_cell, tooltip=lambda row: row.duty and row.duty.words,
             expression="entry_register", choices={**dict(PublicRegister.choices), None: "公表していない"},
@@ -167,7 +167,7 @@ class PersonalFileListView(RegisterListView):
 
 def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
     """個人情報ファイル: the version in force on a day, its sheet, the rule's answer, what may be done."""
-    asked, today = as_of(request), timezone.localdate()
+    asked, today = requested_date(request), timezone.localdate()
     file = rules.find(PersonalFile.objects.all(), request.user, "view_personalfile", pk=pk)
     page = presenting.FilePage(request.user, file, asked.day, today, request.GET)
     context = page.context(request, asked) | {"misfits": marks(request.user, file, today)}

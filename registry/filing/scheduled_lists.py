@@ -5,7 +5,7 @@ from typing import Any
 from django.db.models import Count, F, Q, QuerySet, Window
 
 from nerima_core.common.paging import ListPage
-from nerima_core.common.views import url_with
+from nerima_core.common.views import query_string_with
 from nerima_core.web.batches import BatchListView
 from nerima_core.web.facets.queries import ListQuery
 from registry.filing.timeline import Version
@@ -43,6 +43,6 @@ class RegisterListView(BatchListView):
         return {
             "total": versions[0].total,
             "rows": [(version, *self.describe_coming(version)) for version in versions],
-            "url": url_with(self.request.GET, state=COMING),
+            "url": query_string_with(self.request.GET, state=COMING),
             "is_first": "q" in self.values or not page.rows,
         }

@@ -13,15 +13,15 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.history import call_offs, side_effects
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history import cancellations, side_effects
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.locks import lock_rows
 from nerima_core.organization.models import Department
 
 CARRY = "carry_change"
 LATE_MOVE = "move_day_late"
-LATE_CALL_OFF = call_offs.LATE_CALL_OFF
-STRIKE_DUPLICATE = call_offs.STRIKE_DUPLICATE
+LATE_CALL_OFF = cancellations.LATE_CALL_OFF
+STRIKE_DUPLICATE = cancellations.STRIKE_DUPLICATE
 # The actions by which a plan corrects the past, with their names in the trail.
 LATE_ACTIONS = {
     LATE_MOVE: "遡っての日付の変更",
@@ -189,7 +189,9 @@ class Timeline:
             if taken:
                 version.refresh_from_db()
                 side_effects.report(f"{self.title(version)}の{format_date(version.valid_from)}からの版")
-                self.supersede(version, taken, Write(actor, CARRY, f"{format_date(change.valid_from)}の変更の引継ぎ"))
+                self.supersede(
+                    version, taken, WriteContext(actor, CARRY, f"{format_date(change.valid_from)}の変更の引継ぎ")
+                )
 
     def since_accepted(self, change: Version) -> tuple[list[Version], list[Version]]:
         """Among its followers, the copies that it was merged into, and whatever was filed after it."""
@@ -238,7 +240,7 @@ class Timeline:
         """Return, by field, the last days that the version itself names, and that its start cannot pass."""
         return {}
 
-    def follow_correction(self, plan: Plan, write: Write) -> None:
+    def follow_correction(self, plan: Plan, write: WriteContext) -> None:
         """Bring up to date what has happened since the plan's day, after it was moved or called off late."""
 
     def merge_remark(self, change: Version, later: Version) -> str:
@@ -299,7 +301,7 @@ class Timeline:
         """Lock the entries with these keys, without their versions."""
         lock_rows(self.model._meta.get_field(self.identity).related_model.objects.filter(pk__in=keys))
 
-    def supersede(self, version: Version, values: Content, write: Write) -> None:
+    def supersede(self, version: Version, values: Content, write: WriteContext) -> None:
         """Put a copy with `values` in its place."""
         raise NotImplementedError
 
@@ -315,19 +317,19 @@ class Timeline:
         """The versions that belong to them."""
         raise NotImplementedError
 
-    def move(self, plan: Plan, on: date, write: Write) -> None:
+    def move(self, plan: Plan, on: date, write: WriteContext) -> None:
         """Give it the day `on`. Raises ValidationError, DomainError."""
         raise NotImplementedError
 
-    def call_off(self, plan: Plan, write: Write) -> None:
+    def call_off(self, plan: Plan, write: WriteContext) -> None:
         """The entry goes on as if this plan had not been accepted. Raises DomainError."""
         raise NotImplementedError
 
-    def strike_out(self, version: Version, write: Write) -> None:
+    def strike_out(self, version: Version, write: WriteContext) -> None:
         """Call off all versions of a record. Activities and files use `registry.filing.procedure.corrections`."""
         raise NotImplementedError
 
-    def end_again(self, version: Version, day: date, write: Write) -> None:
+    def end_again(self, version: Version, day: date, write: WriteContext) -> None:
         """Undo `call_off` of the plan of `version`. Raises DomainError where something has been built on it."""
         raise NotImplementedError
 

@@ -20,13 +20,13 @@ class RecordsConfig(AppConfig):
         from registry.activity_filing.change_choices import RECORD_CHOICES
         from registry.filing.timeline import TIMELINES
         from registry.records.contracts.services.supervision_files import SUPERVISION_FILES
-        from registry.records.filings.subjects import record_choices
+        from registry.records.filings.change_choices import record_choices
         from registry.records.importing.registration import register_resources
+        from registry.records.linked_contracts.services import UPGRADE
         from registry.records.models.proposals import register_kind
-        from registry.records.pairs.services import UPGRADE
         from registry.records.papers.attaching import ATTACHMENT_FILES
         from registry.records.papers.sheets import CHECKLIST_SHEET, PAPER_SHEET
-        from registry.records.partners import copies, recipient_names  # noqa: F401  they declare their sources
+        from registry.records.partners import entry_update_sources, recipient_names  # noqa: F401  they declare their sources
         from registry.records.planning.offers import offer_ends
         from registry.records.planning.services.activity_transfers import follow_split, follow_transfer
         from registry.records.planning.services.activity_undos import register_effects
@@ -35,7 +35,7 @@ class RecordsConfig(AppConfig):
         from registry.records.proposals.upgrading import STORE_APPROVAL_DAY
         from registry.records.register.impact import register_impact
         from registry.records.register.links import register_links
-        from registry.records.register.services import moves
+        from registry.records.register.services import department_changes
         from registry.records.register.services.timelines import Sheets
         from registry.records.search import register_documents
         from registry.records.shares import register_shares
@@ -67,9 +67,9 @@ class RecordsConfig(AppConfig):
         activity_registered.connect(follow_registered)  # after the sheets are linked
         activity_moved.connect(follow_transfer)
         activity_split.connect(follow_split)
-        actions.register(moves.ACTION, "移管・組織改正の反映")
+        actions.register(department_changes.ACTION, "移管・組織改正の反映")
         actions.register(UPGRADE, "外部委託と電算結合の対応付け")
         actions.register(STORE_APPROVAL_DAY, "紙の決裁日の記録")
-        work_moved.connect(moves.follow_move)
-        cancellation_shown.connect(moves.cancellation_note)
+        work_moved.connect(department_changes.follow_move)
+        cancellation_shown.connect(department_changes.cancellation_note)
         post_migrate.connect(after_migrate, sender=self)

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db.models import CharField, Q, TextField
 
-from nerima_core.common.rows import RowsField
+from nerima_core.common.row_fields import RowsField
 from nerima_core.organization.models import Department, Succession
 from nerima_core.organization.names import named_by
 from nerima_core.search.documents import Document, DocumentKind, Line, register
@@ -23,7 +23,7 @@ from registry.records.models import (
     Proposal,
     RecordVersion,
 )
-from registry.records.register import present_names
+from registry.records.register import current_names
 from registry.records.register.hits import PROPOSAL, alone, other_side, read_number, shown, state_of
 from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, RecordKind
 from registry.records.sheets.values import written
@@ -32,7 +32,7 @@ from registry.records.states import Status
 # Stand in primary keys of documents: never changed, never used twice.
 _PLACES = {"linkage": 3, "out-of-purpose": 4, "outsourcing": 5, "provision": 6}
 _PROPOSAL_PLACE = 7
-_OTHER_NAMES = [(present_names.ACTIVITY_NAMES, "業務の新旧の名称"), (present_names.PARTNER_NAMES, "相手方の新旧の名称")]
+_OTHER_NAMES = [(current_names.ACTIVITY_NAMES, "業務の新旧の名称"), (current_names.PARTNER_NAMES, "相手方の新旧の名称")]
 
 
 def register_documents() -> None:
@@ -130,7 +130,7 @@ def _holds_words(column: Any) -> bool:
 def _texts(kind: RecordKind, versions: Sequence[RecordVersion]) -> dict[int, dict[str, str]]:
     rows = [column for column in kind.model._meta.concrete_fields if isinstance(column, RowsField)]
     # Not of drafts, whose every save would pay for it; their department can type the new name.
-    others = present_names.other_names(kind, [version for version in versions if version.status != Status.DRAFT])
+    others = current_names.other_names(kind, [version for version in versions if version.status != Status.DRAFT])
     return {
         version.pk: {
             **others.get(version.pk, {}),
@@ -165,7 +165,7 @@ def _number(version: RecordVersion) -> str:
 
 def _of_activities(kind: RecordKind, activities: Collection[int]) -> set[int]:
     """The records of businesses whose number may have come, or whose name may have changed."""
-    return set(present_names.naming_businesses(kind, activities).order_by().values_list(kind.identity, flat=True))
+    return set(current_names.naming_businesses(kind, activities).order_by().values_list(kind.identity, flat=True))
 
 
 def _of_partners(kind: RecordKind, rows: Sequence[Partner]) -> set[int]:
@@ -173,7 +173,7 @@ def _of_partners(kind: RecordKind, rows: Sequence[Partner]) -> set[int]:
     changed = [row for row in rows if row.lock or row.former_names]
     if not changed or kind is OUT_OF_PURPOSE:
         return set()
-    versions = present_names.naming_partners(kind, present_names.with_predecessors(changed))
+    versions = current_names.naming_partners(kind, current_names.with_predecessors(changed))
     return set(versions.order_by().values_list(kind.identity, flat=True))
 
 

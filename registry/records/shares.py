@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 
 from nerima_core.organization import reassignment
 from nerima_core.organization.reassignment import OpenWork, Share, Way, WithActivity
-from nerima_core.signin import row_buffers
+from nerima_core.signin import form_buffers
 from registry.records.models import (
     Inquiry,
     InquiryState,
@@ -139,4 +139,4 @@ def _drafts(people: Collection[int], departments: Collection[int]) -> QuerySet:
 
 def _buffers(people: Collection[int], departments: Collection[int]) -> QuerySet:
     """What was typed and not saved; a buffer does not know its department, so all of the person's count."""
-    return row_buffers.of_sheets(people)
+    return form_buffers.of_sheets(people)

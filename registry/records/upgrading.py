@@ -5,15 +5,15 @@ import logging
 from django.db import DEFAULT_DB_ALIAS, transaction
 from django.utils import timezone
 
-from nerima_core.common import newer
+from nerima_core.common import schema_version
 from nerima_core.history import keys
 from nerima_core.history.keys import WrongKeys
-from nerima_core.history.writing import SYSTEM
-from nerima_core.signin import row_buffers
-from nerima_core.signin.row_buffers import Kind
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.signin import form_buffers
+from nerima_core.signin.form_buffers import BufferKind
 from registry.activities.transfers.splits import follow_splits
+from registry.records.linked_contracts.services import pair_past_filings
 from registry.records.models import EditBuffer
-from registry.records.pairs.services import pair_past_filings
 from registry.records.partners.upgrading import link_stored_partners
 from registry.records.planning.services.activity_transfers import follow_past_transfers
 from registry.records.proposals.upgrading import store_paper_approval_days
@@ -23,7 +23,7 @@ logger = logging.getLogger("records.upgrading")
 
 def after_migrate(using: str, **kwargs: object) -> None:
     """Receiver of `post_migrate`. Up to 0.3.0, a transfer left behind whatever was over or given up on its day."""
-    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+    if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     try:
         encrypt_buffers()
@@ -43,7 +43,7 @@ def encrypt_buffers() -> None:
         return
     keys.require_fitting()
     for old in EditBuffer.objects.all():
-        if not row_buffers.find(Kind.SHEET, [old.user_id], [old.target]):  # else its owner has typed on since
+        if not form_buffers.find(BufferKind.SHEET, [old.user_id], [old.target]):  # else its owner has typed on since
             fields = {"lock": [str(old.base_lock)]} | old.data
-            row_buffers.keep(Kind.SHEET, old.user_id, old.target, fields, at=old.saved_at)
+            form_buffers.keep(BufferKind.SHEET, old.user_id, old.target, fields, at=old.saved_at)
         old.delete()

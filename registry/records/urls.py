@@ -2,8 +2,8 @@
 
 from django.urls import URLPattern, path, register_converter
 
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.menu import in_menu
+from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.strike_outs import StrikeOutView
 from registry.records.contracts.services.partners import PARTNER
 from registry.records.contracts.views import contracts, partners, renewals, successions, supervision, supervision_files

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from nerima_core.administration.master_data.forms import form_for
 from nerima_core.administration.master_data.registry import all_masters
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.admin_base import ReferenceAdmin
 from nerima_core.organization.models import Role
 from oversight.safeguards.forms.people import DesignationForm

@@ -10,9 +10,9 @@ from django.utils import timezone
 
 from councils.meetings.services.convening import convene_meeting
 from nerima_core.administration.layouts.forms import LayoutForm
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.printing import faults, parts, sheets
+from nerima_core.printing import layout_parts, layout_validation, sheets
 from nerima_core.printing.errors import BrokenLayout
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.seeds import OWN_LETTER, read_seeds
@@ -84,7 +84,7 @@ def test_a_wrong_placeholder_is_named_with_the_way_out(code, path):
         "｛ward}",
     ]
     for text in wrong:
-        found = faults.faults_of(parts.with_texts(layout, {path: f"前{text}後"}))
+        found = layout_validation.faults_of(layout_parts.with_texts(layout, {path: f"前{text}後"}))
         assert list(found) == [path], text
         assert found[path].endswith("ください。")
 
@@ -92,10 +92,13 @@ def test_a_wrong_placeholder_is_named_with_the_way_out(code, path):
 def test_a_placeholder_of_another_part_is_taken_only_where_it_is_filled_in():
     layout = current("incident-table").as_mapping()
     assert "この欄では使えません" in str(
-        faults.faults_of(parts.with_texts(layout, {("wording", "phrases", "month"): "{year}"}))
+        layout_validation.faults_of(layout_parts.with_texts(layout, {("wording", "phrases", "month"): "{year}"}))
     )
     layout = current("annual-report").as_mapping()
-    assert faults.faults_of(parts.with_texts(layout, {("wording", "phrases", "lead"): "{請求件数}"})) == {}
+    assert (
+        layout_validation.faults_of(layout_parts.with_texts(layout, {("wording", "phrases", "lead"): "{請求件数}"}))
+        == {}
+    )
 
 
 def test_a_letter_takes_a_placeholder_only_where_it_is_filled_or_its_line_may_be_left_out(office):
@@ -104,7 +107,7 @@ def test_a_letter_takes_a_placeholder_only_where_it_is_filled_or_its_line_may_be
     errors = office.post(url, sent).context["form"].errors
     assert (list(errors), "{receipt}" in str(errors["title"])) == (["part-sections-subject-heading", "title"], True)
     execution = ("wording", "texts", "execution")
-    items = parts.at(current("letter-texts").as_mapping(), execution)
+    items = layout_parts.at(current("letter-texts").as_mapping(), execution)
     for code, path, text, is_taken in [
         ("letter-extension", lead, "{reason}のため、延長します。", False),
         ("letter-extension", lead, "{principal}様の請求について、延長します。", False),
@@ -122,7 +125,7 @@ def test_a_letter_takes_a_placeholder_only_where_it_is_filled_or_its_line_may_be
         ("letter-texts", execution, items.replace("送付　準備に要する日数", "送付"), False),
         ("letter-texts", execution, items.replace("{hall}", "本庁舎"), True),
     ]:
-        found = faults.faults_of_parts(parts.with_texts(current(code).as_mapping(), {path: text}))
+        found = layout_validation.faults_of_parts(layout_parts.with_texts(current(code).as_mapping(), {path: text}))
         assert list(found) == ([] if is_taken else [path]), text
     listed = dict(office.get(page("letter-extension")).context["form"].places())
     assert ("{reason}" in listed, "省略" in listed["{principal}"], "省略" in listed["{due}"]) == (False, True, False)
@@ -130,8 +133,11 @@ def test_a_letter_takes_a_placeholder_only_where_it_is_filled_or_its_line_may_be
 
 def test_each_default_text_of_a_letter_may_be_edited_with_its_placeholders():
     for seed in (one for one in read_seeds() if one["code"].startswith("letter-")):
-        texts = {path: f"{text}。" for path, text in parts.texts_of(seed).items()}
-        assert not (found := faults.faults_of_parts(parts.with_texts(seed, texts))), (seed["code"], found)
+        texts = {path: f"{text}。" for path, text in layout_parts.texts_of(seed).items()}
+        assert not (found := layout_validation.faults_of_parts(layout_parts.with_texts(seed, texts))), (
+            seed["code"],
+            found,
+        )
 
 
 def test_the_page_and_the_admin_refuse_and_keep_what_was_typed(office):
@@ -167,7 +173,7 @@ def test_the_admin_keeps_what_the_law_asks_of_a_letter_in_a_stored_version_and_i
     layout = current("letter-extension")
     layout.valid_to = date(2099, 4, 1)
     layout.save_as(SYSTEM, action="edit_reference")
-    wording = parts.with_texts(layout.as_mapping(), {("wording", "sections", "due", "text"): "なし"})["wording"]
+    wording = layout_parts.with_texts(layout.as_mapping(), {("wording", "sections", "due", "text"): "なし"})["wording"]
     sent = {"code": layout.code, "title": layout.title, "wording": json.dumps(wording), "change_reason": "見本"}
     stored = {"valid_from": layout.valid_from or "", "last_day": "2099-03-31"}
     for route, key, period in (("change", [layout.pk], stored), ("add", [], {"valid_from": layout.valid_to})):
@@ -187,7 +193,7 @@ def test_a_stored_fault_gives_a_message_and_is_mended_on_its_page(office):
         office.post(page("agenda"), fields(office, page("agenda")) | {"part-phrases-from": "{day}"}).status_code == 303
     )
     assert current("agenda").pk == layout.pk
-    assert faults.faults_of(current("agenda").as_mapping()) == {}
+    assert layout_validation.faults_of(current("agenda").as_mapping()) == {}
 
 
 def test_a_preview_shows_what_is_typed_with_and_without_javascript_and_saves_nothing(office):
@@ -280,4 +286,4 @@ def test_every_default_prints_and_its_parts_have_japanese_labels_and_come_back_u
         assert [name for name in names if re.search("[a-z]{3}", name)] == [], seed["code"]
         shown = seed | ({"title": ""} if seed["code"] == OWN_LETTER else {})
         typed = form.typed()
-        assert [typed[name] for name in parts.PRINTED] == [shown[name] for name in parts.PRINTED]
+        assert [typed[name] for name in layout_parts.PRINTED] == [shown[name] for name in layout_parts.PRINTED]

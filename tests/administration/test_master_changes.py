@@ -11,7 +11,7 @@ from lxml import html
 from disclosures.models import FeeSchedule, TermPolicy
 from incidents.models import LeakPolicy
 from nerima_core.administration.master_data.registry import all_masters
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.edit_effects import Unconfirmed
 from nerima_core.organization.models import Role, User, Ward
 from nerima_core.organization.services import name_ward

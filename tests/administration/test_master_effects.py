@@ -9,7 +9,7 @@ from lxml import html
 
 from disclosures.models import CountingPolicy, TermPolicy
 from nerima_core.history.models import Link
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role, Succession
 from nerima_core.organization.reorganizing import reorganize
 from tests.administration.test_masters import browser, url

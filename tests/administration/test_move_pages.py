@@ -11,14 +11,14 @@ from django.utils import timezone
 from lxml import html
 from openpyxl import Workbook
 
-from nerima_core.administration.moves.forms import MOST_ROWS
-from nerima_core.administration.moves.lines import LineReader
-from nerima_core.administration.moves.tables import COLUMNS, read_file, read_pasted
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.administration.staff_moves.forms import MOST_ROWS
+from nerima_core.administration.staff_moves.personnel_lists import COLUMNS, read_file, read_pasted
+from nerima_core.administration.staff_moves.row_parser import LineReader
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, OrganizationChange, Role
-from nerima_core.organization.moves import followers
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.staff_moves import hooks
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, DivisionFactory, UserFactory, person
 
 ON = timezone.localdate() + timedelta(days=90)
@@ -76,7 +76,7 @@ def w(db):
 
 def test_rows_are_understood_or_say_what_is_wrong(w, monkeypatch):
     roster = SimpleNamespace(known=lambda numbers, on: {"900": "名簿 見本"})
-    monkeypatch.setattr(followers, "_FOLLOWERS", {"roster": roster})
+    monkeypatch.setattr(hooks, "_FOLLOWERS", {"roster": roster})
     first, second, *_ = w.users
     good = [
         (row("０１２", "高橋見本", "納税課", "係長", "見本　二郎"), (first, w.new, "clerk", second, False)),

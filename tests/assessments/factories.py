@@ -3,9 +3,9 @@
 from datetime import date, timedelta
 from typing import Any
 
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.files.forms import Upload
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department
 from oversight.assessments.models import AssessedWork, Assessment, AssessmentPolicy, Occasion
 from oversight.assessments.procedure import sheet_levels
@@ -51,7 +51,10 @@ def counted(
 
 
 def assessed(
-    row: AssessedWork, level: Level = Level.BASIC, published_on: date = date(2024, 1, 10), **given: Any
+    row: AssessedWork,
+    level: AssessmentLevel = AssessmentLevel.BASIC,
+    published_on: date = date(2024, 1, 10),
+    **given: Any,
 ) -> Assessment:
     """A past assessment of which the day of publication is known."""
     occasion, on = given.pop("occasion", Occasion.FIRST), given.pop("on", TODAY)

@@ -6,9 +6,9 @@ import pytest
 from django.urls import reverse
 
 from incidents.duties.services.duties import settle_severity
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.assessments.models import AssessedWork, Occasion
 from oversight.assessments.standing import standings
@@ -44,7 +44,13 @@ def test_row_60_it_counts_for_a_year_from_the_day_it_became_known(occurred, know
     row = work(persons=150_000, handlers=20)
     leak(known_on, occurred_on=occurred)
     levels = [standing(row, known_on + timedelta(days=days)).threshold.level for days in (-1, 0, 24, 365, 366)]
-    assert levels == [Level.PRIORITY, Level.ALL, Level.ALL, Level.ALL, Level.PRIORITY]
+    assert levels == [
+        AssessmentLevel.PRIORITY,
+        AssessmentLevel.ALL,
+        AssessmentLevel.ALL,
+        AssessmentLevel.ALL,
+        AssessmentLevel.PRIORITY,
+    ]
 
 
 def test_the_year_runs_from_when_the_municipality_knew_not_its_contractor():
@@ -56,9 +62,12 @@ def test_the_year_runs_from_when_the_municipality_knew_not_its_contractor():
 def test_it_counts_for_the_works_of_its_own_organ_alone():
     board, day = OrganFactory(name="教育委員会"), date(2026, 12, 1)
     mayors, boards = work(persons=150_000), work(DepartmentFactory(name="学務課", parent=board), persons=150_000)
-    assessed(mayors, Level.PRIORITY)
+    assessed(mayors, AssessmentLevel.PRIORITY)
     leak(day, department=DepartmentFactory(name="教育指導課", parent=board))
-    assert [standing(row, day).threshold.level for row in (mayors, boards)] == [Level.PRIORITY, Level.ALL]
+    assert [standing(row, day).threshold.level for row in (mayors, boards)] == [
+        AssessmentLevel.PRIORITY,
+        AssessmentLevel.ALL,
+    ]
     assert (standing(mayors, day).accidents, "correct" in kinds(mayors, day)) == ([], False)
 
 
@@ -79,7 +88,7 @@ def test_row_61_the_sheet_is_corrected_even_where_the_level_stays(day):
 
 def test_where_the_level_rises_both_are_owed_and_an_unassessed_work_corrects_nothing():
     rising, new, day = work(persons=150_000), work(persons=1_000), date(2026, 12, 1)
-    assessed(rising, Level.PRIORITY)
+    assessed(rising, AssessmentLevel.PRIORITY)
     leak(day)
     assert (kinds(rising, day), kinds(new, day)) == (["assess", "correct"], ["assess"])
 
@@ -91,10 +100,10 @@ def test_row_62_a_small_leak_under_head_1_or_3_is_shown_and_counts_once_the_offi
     row = work(persons=150_000)
     incident = answered(leak(day, "50名分"), day, **dict.fromkeys(heads, "yes"))
     found = standing(row, day)
-    assert ([one.is_settled for one in found.accidents], found.threshold.level) == ([False], Level.PRIORITY)
+    assert ([one.is_settled for one in found.accidents], found.threshold.level) == ([False], AssessmentLevel.PRIORITY)
     assert "accident" in kinds(row, day)
     incident = settled(incident, True)
-    assert (standing(row, day).threshold.level, "accident" in kinds(row, day)) == (Level.ALL, False)
+    assert (standing(row, day).threshold.level, "accident" in kinds(row, day)) == (AssessmentLevel.ALL, False)
     settled(incident, False)
     assert standing(row, day).accidents == []
 
@@ -103,7 +112,7 @@ def test_a_no_of_the_office_holds_until_the_facts_give_another_ground():
     row, day = work(persons=150_000), date(2026, 11, 1)
     incident = settled(answered(leak(day, "50名分"), day, mynumber_1="yes"), False)
     answered(edited(incident, "5,000名分"), day, mynumber_1="yes", mynumber_4="yes")
-    assert standing(row, day).threshold.level == Level.ALL
+    assert standing(row, day).threshold.level == AssessmentLevel.ALL
     with pytest.raises(DomainError, match="特定個人情報を含まない"):
         settled(known(has_my_number=False), True)
 

@@ -6,9 +6,9 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from oversight.assessments.models import Assessment, AssessmentStatus, Occasion
 from oversight.assessments.reading import reviewed_in
 from oversight.assessments.services.assessing import drop_assessment, publish_assessment
@@ -34,7 +34,7 @@ LATER = TODAY + timedelta(days=60)
 
 def test_an_assessment_of_all_items_from_the_judgement_to_the_publication():
     row = started(work(persons=300_000))
-    assert (row.level, row.kind_words) == (Level.ALL, "全項目評価")
+    assert (row.level, row.kind_words) == (AssessmentLevel.ALL, "全項目評価")
     assert "規則第7条" in row.judgement
     with pytest.raises(DomainError, match="公示と住民等の意見聴取"):
         reviewed(row, TODAY)
@@ -100,8 +100,8 @@ def test_a_judgement_needs_the_figures_and_binds():
         started(work())
     row = work(persons=100_000)
     with pytest.raises(ValidationError, match="しきい値判断の結果は、基礎項目評価および重点項目評価です"):
-        started(row, level=Level.BASIC)
-    assert started(row, level=Level.ALL).level == Level.ALL
+        started(row, level=AssessmentLevel.BASIC)
+    assert started(row, level=AssessmentLevel.ALL).level == AssessmentLevel.ALL
     with pytest.raises(ValidationError, match="実施中の評価があります"):
         started(row)
 
@@ -110,7 +110,7 @@ def test_what_is_not_owed_may_be_done_freely():
     row = work(persons=999)
     with pytest.raises(ValidationError, match="義務づけられていません"):
         started(row)
-    assert started(row, level=Level.BASIC).level == Level.BASIC
+    assert started(row, level=AssessmentLevel.BASIC).level == AssessmentLevel.BASIC
 
 
 def test_the_occasion_fits_what_was_done_before():
@@ -139,7 +139,7 @@ def test_what_was_published_after_the_change_is_named_but_for_a_disaster():
 
 def test_a_correction_goes_out_without_hearing_or_review():
     row = work(persons=300_000)
-    assessed(row, Level.ALL)
+    assessed(row, AssessmentLevel.ALL)
     correction = with_sheet(started(row, occasion=Occasion.CORRECTION))
     assert published(submitted(correction, TODAY), TODAY).status == AssessmentStatus.DONE
 
@@ -151,11 +151,11 @@ def test_a_day_to_come_is_named():
 
 def test_a_past_assessment_says_what_its_papers_say_and_no_more():
     row = work()
-    blank = {"occasion": Occasion.AGAIN, "level": Level.ALL, "on": TODAY, "actor": SYSTEM}
+    blank = {"occasion": Occasion.AGAIN, "level": AssessmentLevel.ALL, "on": TODAY, "actor": SYSTEM}
     with pytest.raises(ValidationError, match="判明している日付"):
         take_over_assessment(row, values={}, **blank)
-    first = assessed(row, Level.ALL, published_on=None, reviewed_on=date(2021, 11, 17), review_body="委員会")
-    again = assessed(row, Level.ALL, published_on=None, reviewed_on=date(2021, 11, 17), review_body="委員会")
+    first = assessed(row, AssessmentLevel.ALL, published_on=None, reviewed_on=date(2021, 11, 17), review_body="委員会")
+    again = assessed(row, AssessmentLevel.ALL, published_on=None, reviewed_on=date(2021, 11, 17), review_body="委員会")
     assert (first, first.status, first.submitted_on) == (again, AssessmentStatus.DONE, None)
 
 

@@ -9,10 +9,10 @@ from django.utils import timezone
 
 from councils.meetings.services.convening import convene_meeting
 from councils.models import Meeting
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import tell
 from nerima_core.organization.models import Role
@@ -93,7 +93,7 @@ def test_the_notice_of_a_step_is_read_with_the_step_whatever_it_says(people):
 def test_a_hearing_that_ends_after_the_day_of_publication_is_warned_of(people):
     clerk, office, department = people
     subject = work(department, persons=350_000)
-    assessed(subject, Level.ALL)
+    assessed(subject, AssessmentLevel.ALL)
     row = started(subject, occasion=Occasion.CHANGE, change_on=date(2027, 1, 20), judged_on=DAY, on=DAY)
     assert "本日公示した場合" in tasks(clerk, "assessments")[0].detail
     text = hear(clerk, row, date(2027, 1, 5), date(2027, 2, 5)).response.text
@@ -107,7 +107,7 @@ def test_a_hearing_that_ends_after_the_day_of_publication_is_warned_of(people):
 @pytest.mark.parametrize(("days", "expected"), [(200, [72, 21, 7, 0]), (44, [42, 6, 2, 0]), (10, [10, 0, 0, 0])])
 def test_the_steps_share_the_time_that_there_is(days, expected):
     publish_by = DAY + timedelta(days=days)
-    found = last_days(Assessment(level=Level.ALL, judged_on=DAY), None, publish_by)
+    found = last_days(Assessment(level=AssessmentLevel.ALL, judged_on=DAY), None, publish_by)
     assert [(publish_by - day).days for day in reversed(found.values())] == expected
 
 
@@ -116,7 +116,7 @@ def test_a_submission_asks_for_each_sheet_of_its_level(people):
     row = started(counted(work(department), 350_000, 10))
     row = reviewed(heard(row), DAY)
     attach_assessment_sheet(
-        row, level=Level.ALL, dated_on=DAY, note="", file=Upload("全項目.pdf", pdf()), on=DAY, actor=SYSTEM
+        row, level=AssessmentLevel.ALL, dated_on=DAY, note="", file=Upload("全項目.pdf", pdf()), on=DAY, actor=SYSTEM
     )
     with pytest.raises(DomainError, match="基礎項目評価書の添付"):
         submitted(row, DAY)
@@ -124,7 +124,7 @@ def test_a_submission_asks_for_each_sheet_of_its_level(people):
     values = {"submitted_on": str(DAY), "lock": row.lock}
     assert "基礎項目評価書を添付してください" in client.post(url, values).text
     assert client.post(url, values | {"sheet_1": SimpleUploadedFile("基礎.pdf", pdf())}).status_code == 303
-    assert sorted(row.sheets.values_list("level", flat=True)) == [Level.BASIC, Level.ALL]
+    assert sorted(row.sheets.values_list("level", flat=True)) == [AssessmentLevel.BASIC, AssessmentLevel.ALL]
 
 
 def test_the_basic_sheet_is_called_needed_only_until_it_is_attached(people):

@@ -7,8 +7,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common.protection import Level
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.assessment_rules import AssessmentLevel
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_privacy.bench.timing import statements
@@ -130,7 +130,7 @@ def test_the_list_is_narrowed_and_given_away_as_shown():
         work(persons=500, name="小さな事務"),
         work(DepartmentFactory(name="税務課"), persons=300_000, name="税の事務"),
     )
-    assessed(large, Level.ALL, published_on=today - timedelta(days=2000), on=today)
+    assessed(large, AssessmentLevel.ALL, published_on=today - timedelta(days=2000), on=today)
     office, url = signed_in(Role.OFFICE), reverse("assessed_work_list")
 
     def names(query):
@@ -163,7 +163,7 @@ def test_the_list_and_the_first_page_ask_the_same_for_many_as_for_one():
 
     def one():
         row = work(persons=300_000, files=[registered_file().file])
-        assessed(row, Level.ALL)
+        assessed(row, AssessmentLevel.ALL)
 
     one()
     few = asked()

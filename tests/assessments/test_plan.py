@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.organization.models import Role
 from tests.assessments.factories import assessed, work
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
@@ -19,7 +19,7 @@ def test_each_organ_numbers_its_own_and_the_table_says_only_what_is_stored(clien
     care = work(name="保育料の決定事務", persons=5000, number="4005", systems="保育システム", network_use="no")
     assessed(care, published_on=date(2015, 1, 13))
     tax = work(name="個人住民税", persons=400_000)
-    assessed(tax, Level.ALL, published_on=date(2024, 1, 10))
+    assessed(tax, AssessmentLevel.ALL, published_on=date(2024, 1, 10))
     department = DepartmentFactory()
     with refused(ValidationError, "他の事務で使用"):
         work(department, number="4005")

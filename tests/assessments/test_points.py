@@ -4,8 +4,8 @@ from datetime import date, timedelta
 
 import pytest
 
-from nerima_core.common.protection import Level
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.assessment_rules import AssessmentLevel
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.assessments.models import AssessedWork, Occasion
 from oversight.assessments.services.keeping import look_at_assessment
@@ -38,7 +38,7 @@ def test_a_small_work_owes_nothing():
 
 
 def test_what_is_done_freely_has_its_steps_too():
-    started(work(persons=999), level=Level.BASIC)
+    started(work(persons=999), level=AssessmentLevel.BASIC)
     assert points() == [("step", None)]
 
 
@@ -64,13 +64,19 @@ def test_the_looks_go_on_each_year_and_a_found_change_is_corrected():
 
 
 def test_five_years_count_from_the_last_day_that_is_known():
-    assessed(work(persons=300_000), Level.ALL, published_on=None, reviewed_on=date(2021, 11, 17), review_body="委員会")
+    assessed(
+        work(persons=300_000),
+        AssessmentLevel.ALL,
+        published_on=None,
+        reviewed_on=date(2021, 11, 17),
+        review_body="委員会",
+    )
     assert ("renew", date(2026, 11, 17)) in points()
 
 
 def test_the_next_step_of_an_assessment_is_due_before_the_change():
     row = work(persons=300_000)
-    assessed(row, Level.ALL)
+    assessed(row, AssessmentLevel.ALL)
     running = started(row, occasion=Occasion.CHANGE, change_on=date(2024, 10, 1))
     (found,) = standings(AssessedWork.objects.all(), TODAY)
     assert found.points[0].words == "全項目再評価：公示と住民等の意見聴取（公表の期限は令和6年9月30日）"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.search import queries
 from oversight.assessments.services.works import remove_assessed_work

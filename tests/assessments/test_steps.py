@@ -6,7 +6,7 @@ import pytest
 from django.utils import timezone
 
 from nerima_core.organization.models import Role
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from oversight.assessments.models import Occasion
 from tests.assessments.factories import assessed, counted, heard, reviewed, started, with_sheet, work
 from tests.home.dashboards import groups
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.django_db
 def next_button(client, row):
     """The dashboard names the same step."""
     page = client.get(row.get_absolute_url())
-    step = current(page.context["steps"])
+    step = current_step(page.context["steps"])
     if step:
         (group,) = groups(page.context["user"], only="assessments")
         (task,) = (task for task in group.rows if task.url == row.get_absolute_url())

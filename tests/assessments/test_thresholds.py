@@ -5,8 +5,8 @@ from datetime import date, timedelta
 import pytest
 
 from incidents.cases.services.reporting import cancel_incident
-from nerima_core.common.protection import Level
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.assessment_rules import AssessmentLevel
+from nerima_core.history.write_context import SYSTEM
 from oversight.assessments.accidents import accidents_until
 from oversight.assessments.models import AssessedWork
 from oversight.assessments.standing import standings
@@ -27,7 +27,7 @@ def judged(day=TODAY):
 def test_the_judgement_says_its_article_and_the_figures_it_rests_on():
     work(persons=100_000, handlers=499)
     found = judged()
-    assert (found.level, found.duty.article) == (Level.PRIORITY, "規則第6条第1項第2号")
+    assert (found.level, found.duty.article) == (AssessmentLevel.PRIORITY, "規則第6条第1項第2号")
     assert "対象人数100,000人、取扱者499人、過去1年以内の重大事故なし" in found.words
 
 
@@ -41,7 +41,7 @@ def test_every_edge_of_the_table_from_the_registers():
             counted(row, persons, handlers, on=day)
             found.append(judged(day).level)
             day += timedelta(days=1)
-    none, basic, priority, everything = Level
+    none, basic, priority, everything = AssessmentLevel
     few = [none, basic, basic, basic, basic, priority, priority, everything]
     grave = [none, basic, basic, priority, priority, everything, everything, everything]
     assert found == few + grave
@@ -55,8 +55,8 @@ def test_every_edge_of_the_table_from_the_registers():
 def test_it_is_that_of_any_day():
     row = work(persons=9_999, handlers=500)
     counted(row, 10_000, on=date(2024, 6, 1))
-    assert judged(date(2024, 5, 31)).level == Level.BASIC
-    assert judged(date(2024, 6, 1)).level == Level.PRIORITY
+    assert judged(date(2024, 5, 31)).level == AssessmentLevel.BASIC
+    assert judged(date(2024, 6, 1)).level == AssessmentLevel.PRIORITY
     assert judged(date(2024, 3, 31)).missing == ["対象人数", "取扱者数"]
 
 
@@ -71,14 +71,14 @@ def test_without_a_figure_nobody_guesses():
 def test_files_of_an_exempt_kind_are_not_assessed(exemption, article):
     work(persons=300_000, exemption=exemption)
     found = judged()
-    assert (found.level, found.duty.article) == (Level.NONE, article)
+    assert (found.level, found.duty.article) == (AssessmentLevel.NONE, article)
 
 
 def test_a_ward_may_ask_more_than_the_law():
     work(persons=100_000)
     policy(raises_priority=True)
     found = judged()
-    assert (found.duty.level, found.level) == (Level.PRIORITY, Level.ALL)
+    assert (found.duty.level, found.level) == (AssessmentLevel.PRIORITY, AssessmentLevel.ALL)
     assert "区の方針により、全項目評価を行います（要綱）" in found.words
 
 
@@ -89,10 +89,10 @@ def test_a_file_that_has_grown_since_counts_at_once():
     assert judged().persons.number == 9_000
     file_counted(version, "約12,000人", on=date(2024, 5, 10))
     found = judged()
-    assert found.level == Level.PRIORITY
+    assert found.level == AssessmentLevel.PRIORITY
     assert found.persons.source == "個人情報ファイル「予防接種台帳」の本人の数"
     counted(row, 9_500, on=date(2024, 6, 1))
-    assert judged().level == Level.BASIC
+    assert judged().level == AssessmentLevel.BASIC
 
 
 def test_a_grave_accident_of_the_last_year_counts_for_every_work():
@@ -100,11 +100,11 @@ def test_a_grave_accident_of_the_last_year_counts_for_every_work():
     case = reported(occurred_on="令和5年10月2日", has_my_number=True, figures="101名分")
     (accident,) = accidents_until(TODAY)
     assert (accident.incident, accident.is_settled) == (case, True)
-    assert judged().level == Level.ALL
+    assert judged().level == AssessmentLevel.ALL
     assert judged(date(2023, 10, 1)).has_accident is False
-    assert judged(date(2024, 10, 3)).level == Level.PRIORITY
+    assert judged(date(2024, 10, 3)).level == AssessmentLevel.PRIORITY
     cancel_incident(case, reason="事故ではなかった", actor=SYSTEM)
-    assert judged().level == Level.PRIORITY
+    assert judged().level == AssessmentLevel.PRIORITY
 
 
 def test_what_the_log_does_not_settle_is_shown_but_not_counted():

@@ -8,7 +8,7 @@ import factory
 from PIL import Image
 
 from nerima_core.files.forms import Upload
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization.models import Department
 from oversight.audits.models import Audit, AuditFinding, AuditItem, Register, Training, TrainingKind
 from oversight.audits.services.findings import add_finding, report_improvement

@@ -10,9 +10,9 @@ from incidents.statements.checks import Unfilled, WrongPaperDay
 from incidents.statements.staff_names import NamesStaff
 from nerima_core.dispatches.errors import NoLongerDraft
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.history.errors import DomainError, IssuedIsFrozen
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.models import AuditPaper
 from oversight.audits.services.findings import add_finding
@@ -52,7 +52,7 @@ def filled(paper, **given):
 
 
 def issued(paper, on=TODAY, **given):
-    given = {"particulars": Particulars(sent_on=on), "lock": paper.lock, "actor": SYSTEM} | given
+    given = {"particulars": IssueDetails(sent_on=on), "lock": paper.lock, "actor": SYSTEM} | given
     return issue_audit_paper(paper, on=on, **given)
 
 
@@ -84,7 +84,7 @@ class TestAfterAnAudit:
             issued(paper)
         paper = filled(paper)
         with pytest.raises(ValidationError, match="送付した日"):
-            issued(paper, particulars=Particulars(sent_on=TODAY + timedelta(days=1)))
+            issued(paper, particulars=IssueDetails(sent_on=TODAY + timedelta(days=1)))
         with pytest.raises(WrongPaperDay):
             issued(paper, on=TODAY - timedelta(days=1))
         assert AuditPaper.objects.get().status == PaperStatus.DRAFT

@@ -9,7 +9,7 @@ from django.utils import timezone
 from lxml import html
 
 from nerima_core.history import actions
-from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import PARTS, RULES
 from nerima_core.organization.permissions.grants import READS
@@ -33,7 +33,7 @@ from tests.audits.sheet_history.other_actions import OTHER_ACTIONS
 from tests.ending import end_transaction
 from tests.forms.served import form_at
 from tests.incidents.pages import signed_in
-from tests.incidents.test_plain_incident import plain
+from tests.incidents.test_simple_cases import plain
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.test_filings import CATEGORIES

@@ -13,11 +13,11 @@ from django.utils import timezone
 from nerima_core.history.chain import tables
 from nerima_core.history.changes import UNREAD_FIELDS
 from nerima_core.history.links import Link
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
+from nerima_core.printing.layout_parts import PRINTED
 from nerima_core.printing.layouts import read_seeds
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.parts import PRINTED
 from oversight.audits.models import IndexedChange, WatchPolicy
 from oversight.audits.trail import codes, display, registers
 from tests.audits.change_search import listed

@@ -7,7 +7,7 @@ import sys
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
 from oversight.audits.trail import evidence

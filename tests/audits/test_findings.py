@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from oversight.audits.independence import OwnDepartment, OwnReport
@@ -25,7 +25,7 @@ from oversight.audits.services.findings import (
 from oversight.audits.services.planning import edit_audit
 from oversight.audits.services.results import reopen_audit, settle_audit
 from oversight.audits.trail import indexing
-from oversight.audits.trail.unchecked import without_second_person
+from oversight.audits.trail.unreviewed_changes import without_second_person
 from oversight.audits.views.printouts import improvement_fragment, result_fragment
 from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, answered, found, picture, planned, reported
 from tests.ending import end_transaction

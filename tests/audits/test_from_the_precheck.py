@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from oversight.audits.models import Audit, AuditFinding, AuditItem, FindingStatus, Reply

@@ -3,7 +3,7 @@
 import pytest
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from oversight.audits.models import AuditFinding
 from oversight.audits.services.findings import add_finding, confirm_improvement
 from oversight.audits.services.papers import draft_audit_paper, facts_of

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from nerima_core.common import fiscal_year
 from nerima_core.history.errors import ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.forms.audits import PlanAuditForm
 from oversight.audits.plan_access import OwnAuditPlan

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role, Succession
 from nerima_privacy.bench.timing import statements
 from oversight.audits.models import AuditItem, Register

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from nerima_core.common import fiscal_year
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role

@@ -7,11 +7,11 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
-from nerima_core.web.figures import WARD
-from oversight.audits.rotation import concerns, services
+from nerima_core.web.linked_counts import WARD
+from oversight.audits.rotation import risk_factors, services
 from oversight.audits.rotation.schedule import Schedule
 from oversight.audits.rotation.status import audit_status
 from tests.audits.factories import TODAY, found, planned
@@ -47,8 +47,8 @@ def states(year, day, sections):
 def test_nobody_is_due_without_a_plan_and_with_one_the_urgent_come_first(ward, monkeypatch):
     (a, b, c, d, f), _ = ward
     assert states(2024, TODAY, [a, b, f]) == ["open", "not_applicable", "not_applicable"]
-    monkeypatch.setitem(concerns._SOURCES, "否", None)
-    concerns.register("否", lambda year, day: {d.pk: 2, c.pk: 0})
+    monkeypatch.setitem(risk_factors._SOURCES, "否", None)
+    risk_factors.register("否", lambda year, day: {d.pk: 2, c.pk: 0})
     rotation = plan()
     turns = {line.department.name: (line.turn, line.concerns) for line in Schedule(TODAY).lines(with_concerns=True)}
     assert [turns[one.name] for one in (a, d, f)] == [(2024, {}), (2024, {"否": 2}), (2025, {"事故": 1})]

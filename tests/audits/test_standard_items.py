@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from oversight.audits.models import AuditItem
 from oversight.audits.services.items import SAMPLE_NOTE, name_registers, replace_sample_items
 from oversight.audits.standard_items import standard_items

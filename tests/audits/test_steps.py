@@ -2,9 +2,9 @@
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from oversight.audits.services.findings import add_finding
 from tests.audits.factories import TODAY, AuditItemFactory, answered, planned, reported
 from tests.incidents.pages import signed_in
@@ -22,7 +22,7 @@ def test_the_steps_lead_from_the_result_to_the_confirmed_improvement():
     )  # fmt: skip
 
     def button(client):
-        step = current(client.get(audit.get_absolute_url()).context["steps"])
+        step = current_step(client.get(audit.get_absolute_url()).context["steps"])
         return step and step.button
 
     assert (button(office).label, button(clerk), button(insider)) == ("結果を入力", None, None)

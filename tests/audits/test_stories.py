@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.history.links import Link
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.trail import indexing, searching
 from registry.activities.services import register_activity, request_activity_abolition

@@ -12,10 +12,10 @@ from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
 from nerima_core.files.services import content_of
-from nerima_core.history import anchors, verifying
+from nerima_core.history import anchors, verification
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.links import Link
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import nightly
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Department, Role
@@ -80,7 +80,7 @@ def test_what_is_found_is_told_once_and_named_with_both_sides(organ, client):
     assert [notice.user for notice in Notice.objects.order_by("user")] == [office, auditor]
     client.force_login(auditor)
     page = client.get(Notice.objects.first().url).content.decode()
-    assert (verifying.CHANGED in page, "最新の履歴と一致しません" in page) == (True, True)
+    assert (verification.CHANGED in page, "最新の履歴と一致しません" in page) == (True, True)
     assert "名称：区長 → 別の名称" in page
     assert "名称：別の名称 → 区長" in page
     changes = client.get(reverse("change_list")).content.decode()
@@ -95,14 +95,14 @@ def test_a_cut_end_is_found_by_the_anchor_beside_the_database(organ):
         f"DELETE FROM {TRAIL} WHERE history_id = {last}",
         f"DELETE FROM organization_department WHERE id = {organ.pk}",
     )
-    assert [fault.what for fault in checked().faults] == [verifying.CUT]
+    assert [fault.what for fault in checked().faults] == [verification.CUT]
 
 
 def test_an_anchor_beside_the_database_that_was_changed_is_no_anchor(organ, settings):
     anchors.keep(Anchor.now(timezone.now()))
     text = settings.HISTORY_ANCHOR.read_text(encoding="utf-8")
     settings.HISTORY_ANCHOR.write_text(text.replace("件数: 1", "件数: 0"), encoding="utf-8")
-    assert [fault.what for fault in checked().faults] == [verifying.SPOILT]
+    assert [fault.what for fault in checked().faults] == [verification.SPOILT]
 
 
 def test_a_later_check_reads_the_chain_from_where_it_was_whole_and_once_a_week_all_of_it(organ):
@@ -169,7 +169,7 @@ def test_the_worker_checks_each_night_and_plans_the_next(organ):
 
 @pytest.mark.both_engines
 def test_a_check_sees_one_moment_and_keeps_nobody_from_writing(organ):
-    found = verifying.verify(tell=lambda count: _elsewhere(lambda: OrganFactory(name="教育委員会")))
+    found = verification.verify(tell=lambda count: _elsewhere(lambda: OrganFactory(name="教育委員会")))
     assert list(found) == []
     assert (Link.objects.count(), Department.objects.count()) == (2, 2)
 

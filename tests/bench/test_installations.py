@@ -3,7 +3,7 @@
 import pytest
 from django.conf import settings
 
-from nerima_privacy.bench.years.installations import BenchInstallation
+from nerima_privacy.bench.data_growth.installations import BenchInstallation
 
 pytestmark = pytest.mark.slow
 

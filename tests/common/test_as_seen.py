@@ -5,9 +5,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from councils.minutes.importing.source import read_source
-from nerima_core.administration.moves.tables import read_file
-from nerima_core.common.tables.writing import csv_bytes, xlsx_bytes
-from nerima_core.common.text import as_seen, search_key
+from nerima_core.administration.staff_moves.personnel_lists import read_file
+from nerima_core.common.tables.writer import csv_bytes, xlsx_bytes
+from nerima_core.common.text import search_key, strip_invisible
 from nerima_core.exchange.importing.checks import read_all
 from oversight.safeguards.imports import PERSON, read_lines
 
@@ -17,13 +17,13 @@ INVISIBLE = "\u00ad\u034f\u180e\u200b\u200c\u200d\u200e\u202e\u2060\u2062\u3164\
 @pytest.mark.parametrize("character", INVISIBLE, ids=ascii)
 def test_an_invisible_character_is_dropped_and_makes_no_other_name(character):
     text = f"{character}見本{character}データ A{character}B{character}"
-    assert as_seen(text) == "見本データ AB"
+    assert strip_invisible(text) == "見本データ AB"
     assert search_key(text) == search_key("見本データ AB")  # of a text that is stored already
 
 
 @pytest.mark.parametrize("line_break", ["\r\n", "\r", "\v", "\f", "\u2028", "\u2029"], ids=ascii)
 def test_a_line_break_is_one_character(line_break):
-    assert as_seen(f"一{line_break}二") == "一\n二"
+    assert strip_invisible(f"一{line_break}二") == "一\n二"
 
 
 @pytest.mark.parametrize(
@@ -41,16 +41,16 @@ def test_a_line_break_is_one_character(line_break):
     ids=ascii,
 )
 def test_what_a_script_needs_stays(text):
-    assert as_seen(text) == text
+    assert strip_invisible(text) == text
 
 
 def test_a_selector_or_joiner_with_nothing_to_act_on_is_dropped():
-    assert as_seen("\ufe0f\u200b\U000e0100 \ufe0f辻\U000e0100\U000e0100→\u200d次") == " 辻\U000e0100→次"
+    assert strip_invisible("\ufe0f\u200b\U000e0100 \ufe0f辻\U000e0100\U000e0100→\u200d次") == " 辻\U000e0100→次"
 
 
 @given(st.text(INVISIBLE + "\r\n\v あ辻ی👩\ufe0f\U000e0100", max_size=8))
 def test_once_is_enough(text):
-    assert as_seen(as_seen(text)) == as_seen(text)
+    assert strip_invisible(strip_invisible(text)) == strip_invisible(text)
 
 
 HEADER, ROWS = (

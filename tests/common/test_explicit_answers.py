@@ -3,10 +3,10 @@
 from lxml import html
 
 from nerima_core.common.explicit_answers import question, yes_or_no
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 
 
-class HandoverForm(WardForm):
+class HandoverForm(ProjectForm):
     fee = question("費用", [("paid", "受け取った"), ("owed", "まだ受け取っていない")], help_text="写しの費用です。")
     is_checked = yes_or_no("本人確認", yes="した", no="していない")
 

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from nerima_core.common.views import download
 from nerima_core.organization.models import Role
-from nerima_core.printing.answering import answer_pdf
+from nerima_core.printing.responses import pdf_response
 from tests.organization.factories import person
 from tests.records.factories import draft
 
@@ -22,7 +22,7 @@ def name_of(response):
 )
 def test_a_download_and_a_pdf_have_a_plain_name(rf, typed, name):
     assert name_of(download(b"", f"{typed}.txt", "text/plain")) == f"{name}.txt"
-    pdf = answer_pdf(rf.get("/"), lambda allow_missing: b"", name=typed, record="", back="/")
+    pdf = pdf_response(rf.get("/"), lambda allow_missing: b"", name=typed, record="", back="/")
     assert name_of(pdf) == f"{name}.pdf"
 
 

@@ -14,7 +14,7 @@ from django.forms import modelform_factory
 
 from nerima_core.common.fields import PartialDateField, PartialDateFormField
 from nerima_core.common.wareki import BLANK, PartialDate, Precision, parse
-from nerima_core.history.writing import SYSTEM, Write, writing
+from nerima_core.history.write_context import SYSTEM, WriteContext, writing
 
 pytestmark = [pytest.mark.both_engines, pytest.mark.quick]
 
@@ -151,7 +151,7 @@ def test_the_index_on_the_first_day_is_used(paper):
 
 
 def test_the_history_keeps_the_same_date(tracked_paper):
-    with writing(Write(SYSTEM, "correct_record", "月を追記")):
+    with writing(WriteContext(SYSTEM, "correct_record", "月を追記")):
         row = tracked_paper.objects.create(linked_on="令和4年　月　日")
         row.linked_on = "令和4年6月"
         row.save()

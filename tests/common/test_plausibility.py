@@ -2,9 +2,9 @@
 
 import pytest
 
-from nerima_core.common.plausibility.kinds import Kind, doubt, normalised
-from nerima_core.common.plausibility.neighbours import is_page_mark, is_total, outliers
-from nerima_core.common.plausibility.twins import Twins
+from nerima_core.common.plausibility.kinds import ValueKind, doubt, normalised
+from nerima_core.common.plausibility.near_duplicates import Twins
+from nerima_core.common.plausibility.outliers import is_page_mark, is_total, outliers
 from nerima_core.common.text import search_key
 from nerima_privacy.home.middleware import TypedTextMiddleware
 
@@ -12,19 +12,19 @@ from nerima_privacy.home.middleware import TypedTextMiddleware
 @pytest.mark.parametrize(
     ("kind", "text", "stored"),
     [
-        (Kind.ORGANISATION, "区⺠部⼾籍住⺠課", "区民部戸籍住民課"),
-        (Kind.ORGANISATION, "見本製本※1", "見本製本"),
-        (Kind.ORGANISATION, "見本倉庫 （注2）", "見本倉庫"),
-        (Kind.PERSON, "見本\u200b太郎*", "見本太郎"),
-        (Kind.NAME, "テ\u3099ータ受注1", "データ受注1"),
-        (Kind.COUNT, "850¹人", "850人"),
-        (Kind.COUNT, "2①名", "2名"),
-        (Kind.DATE, "R5.4.1※2", "R5.4.1"),
-        (Kind.DATE, "R5.4.1②", "R5.4.1"),
-        (Kind.NAME, "見本事務1②", "見本事務1②"),
-        (Kind.ITEMS, "氏名※1、住所", "氏名、住所"),
-        (Kind.ITEMS, "氏名※、住所\n※旧姓を含む", "氏名※、住所\n※旧姓を含む"),
-        (Kind.TEXT, "20m²の倉庫²で保管※1", "20m²の倉庫で保管※1"),
+        (ValueKind.ORGANISATION, "区⺠部⼾籍住⺠課", "区民部戸籍住民課"),
+        (ValueKind.ORGANISATION, "見本製本※1", "見本製本"),
+        (ValueKind.ORGANISATION, "見本倉庫 （注2）", "見本倉庫"),
+        (ValueKind.PERSON, "見本\u200b太郎*", "見本太郎"),
+        (ValueKind.NAME, "テ\u3099ータ受注1", "データ受注1"),
+        (ValueKind.COUNT, "850¹人", "850人"),
+        (ValueKind.COUNT, "2①名", "2名"),
+        (ValueKind.DATE, "R5.4.1※2", "R5.4.1"),
+        (ValueKind.DATE, "R5.4.1②", "R5.4.1"),
+        (ValueKind.NAME, "見本事務1②", "見本事務1②"),
+        (ValueKind.ITEMS, "氏名※1、住所", "氏名、住所"),
+        (ValueKind.ITEMS, "氏名※、住所\n※旧姓を含む", "氏名※、住所\n※旧姓を含む"),
+        (ValueKind.TEXT, "20m²の倉庫²で保管※1", "20m²の倉庫で保管※1"),
     ],
 )
 def test_what_is_certain_is_normalised(kind, text, stored):
@@ -42,8 +42,8 @@ def test_a_typed_radical_is_its_ideograph_but_in_a_password(rf):
 
 
 DOUBTFUL = {
-    Kind.PERSON: ["見本 太郎 教授", "見本太郎、試験花子", "見本 太郎 公募", "?田 太郎", "見本□郎", "見本 太郎★"],
-    Kind.ORGANISATION: [
+    ValueKind.PERSON: ["見本 太郎 教授", "見本太郎、試験花子", "見本 太郎 公募", "?田 太郎", "見本□郎", "見本 太郎★"],
+    ValueKind.ORGANISATION: [
         "見本\ufffd橋",
         "見本？田運送",
         "全2社",
@@ -58,14 +58,14 @@ DOUBTFUL = {
         "見本商会".encode("cp932").decode("cp1252", "ignore"),
         "見本_x000D_運輸",
     ],
-    Kind.NAME: ["見本〓事務", "#REF!"],
-    Kind.COUNT: ["2024-04-01", "1.2E+05", "12 5", "①10人"],
-    Kind.ITEMS: ["氏名\n- 2 -\n住所", "12"],
-    Kind.TEXT: ["隕区悽縺ｮ莠句漁", "見本?田に送付", "見本&#39641;田"],
+    ValueKind.NAME: ["見本〓事務", "#REF!"],
+    ValueKind.COUNT: ["2024-04-01", "1.2E+05", "12 5", "①10人"],
+    ValueKind.ITEMS: ["氏名\n- 2 -\n住所", "12"],
+    ValueKind.TEXT: ["隕区悽縺ｮ莠句漁", "見本?田に送付", "見本&#39641;田"],
 }
 PLAUSIBLE = {
-    Kind.PERSON: ["長谷川 信長", "ジョン・スミス", "会田 一"],
-    Kind.ORGANISATION: [
+    ValueKind.PERSON: ["長谷川 信長", "ジョン・スミス", "会田 一"],
+    ValueKind.ORGANISATION: [
         "全国見本協会",
         "（株）見本21",
         "見本設計",
@@ -73,9 +73,9 @@ PLAUSIBLE = {
         "薔薇蒟蒻本舗",
         "未定（入札により決定する。）",
     ],
-    Kind.NAME: ["「困っていませんか？」相談事務"],
-    Kind.COUNT: ["約1.2万人", "多数", "2024-04-01｜850人"],
-    Kind.TEXT: ["よいですか?はい。", "https://example.com/?a=1", "割合は\n1/2"],
+    ValueKind.NAME: ["「困っていませんか？」相談事務"],
+    ValueKind.COUNT: ["約1.2万人", "多数", "2024-04-01｜850人"],
+    ValueKind.TEXT: ["よいですか?はい。", "https://example.com/?a=1", "割合は\n1/2"],
 }
 
 
@@ -86,13 +86,15 @@ def test_only_a_value_unlike_its_kind_is_doubted(kind):
 
 @pytest.mark.parametrize("name", ["見本商事", "試験印刷株式会社", "さくら会", "データ入力", "区民部収納課", "山田太郎"])
 def test_euc_that_was_read_as_half_width_kana_is_doubted(name):
-    assert "文字化け" in doubt(name.encode("euc_jp").decode("cp932", "ignore"), Kind.NAME)
+    assert "文字化け" in doubt(name.encode("euc_jp").decode("cp932", "ignore"), ValueKind.NAME)
 
 
 @pytest.mark.parametrize("encoding", ["euc_jp", "utf-8"])
 def test_a_short_name_that_was_misread_is_doubted(encoding):
     names = ["山田", "田中", "佐藤", "鈴木", "高橋", "中村", "森", "山田 花子", "鈴木商店"]
-    assert [name for name in names if not doubt(name.encode(encoding).decode("cp932", "ignore"), Kind.PERSON)] == []
+    assert [
+        name for name in names if not doubt(name.encode(encoding).decode("cp932", "ignore"), ValueKind.PERSON)
+    ] == []
 
 
 def test_what_stands_in_place_of_a_party_or_beside_it_is_doubted():
@@ -111,12 +113,12 @@ def test_what_stands_in_place_of_a_party_or_beside_it_is_doubted():
     ]
     sound = ["ｶ)ﾐﾎﾝｼｮｳｼﾞ", "黒澤ｼｽﾃﾑ", "合計システム", "見本時計", "第一テスト", "見本市本町1丁目町会", "収納課、税務課"]
     sound += ["見本二〇〇〇"]
-    assert [text for text in stand_ins + totals + spoilt + sound if not doubt(text, Kind.ORGANISATION)] == sound
+    assert [text for text in stand_ins + totals + spoilt + sound if not doubt(text, ValueKind.ORGANISATION)] == sound
 
 
 def test_half_width_kana_that_can_be_read_is_not_doubted():
     names = ["ｶ)ﾐﾎﾝｼｮｳｼﾞ", "ｳﾞｧｲｵﾘﾝ･ﾌｫｰﾗﾑ", "ﾃﾞｭｴｯﾄ､ﾊﾟｰﾃｨｰ", "ｼﾞｪｲ･ｴｽ･ｹｲ", "ﾀﾅｶ ｶｦﾙ", "ﾎﾃﾙ薔薇の会", "ｸｫｰﾀｰ"]
-    assert [name for name in names if doubt(name, Kind.NAME)] == []
+    assert [name for name in names if doubt(name, ValueKind.NAME)] == []
 
 
 def test_totals_and_page_marks_are_told_from_entries():

@@ -6,7 +6,7 @@ import pytest
 
 from nerima_core.common import wareki
 from nerima_core.common.values import dates, listed, names, ticks
-from nerima_core.common.values.dates import Around, Side
+from nerima_core.common.values.dates import Around, DateDirection
 from nerima_core.exchange.cells import Answer, Choices, Day, PartialDay
 from nerima_core.exchange.drafts import Draft
 
@@ -76,15 +76,15 @@ def test_what_may_mean_another_day_is_refused(text):
 @pytest.mark.parametrize(
     ("text", "side", "day"),
     [
-        ("12/24", Side.PAST, "2026-12-24"),
-        ("１２／２７", Side.PAST, "2026-12-27"),
-        ("12月28日", Side.PAST, "2025-12-28"),
-        ("12月27日", Side.FUTURE, "2026-12-27"),
-        ("12/24", Side.FUTURE, "2027-12-24"),
-        ("12/24", Side.DUE, "2026-12-24"),
-        ("8/31", Side.DUE, "2027-08-31"),
-        ("1/8（金）", Side.EITHER, "2027-01-08"),
-        ("11.30", Side.EITHER, "2026-11-30"),
+        ("12/24", DateDirection.PAST, "2026-12-24"),
+        ("１２／２７", DateDirection.PAST, "2026-12-27"),
+        ("12月28日", DateDirection.PAST, "2025-12-28"),
+        ("12月27日", DateDirection.FUTURE, "2026-12-27"),
+        ("12/24", DateDirection.FUTURE, "2027-12-24"),
+        ("12/24", DateDirection.DUE, "2026-12-24"),
+        ("8/31", DateDirection.DUE, "2027-08-31"),
+        ("1/8（金）", DateDirection.EITHER, "2027-01-08"),
+        ("11.30", DateDirection.EITHER, "2026-11-30"),
     ],
 )
 def test_a_day_without_a_year_is_the_nearest_on_its_side(text, side, day):

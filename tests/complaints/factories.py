@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from oversight.complaints.services import receive_complaint
 
 DAY = date(2025, 6, 2)

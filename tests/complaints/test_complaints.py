@@ -12,7 +12,7 @@ from nerima_core.history import chain
 from nerima_core.history.casekeys import CaseKeyErased
 from nerima_core.history.errors import DomainError
 from nerima_core.history.links import Link
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from oversight.complaints import services

@@ -8,7 +8,7 @@ import factory
 from councils.amendments.services import EDITABLE, create_amendment
 from councils.meetings.services.meetings import create_meeting
 from councils.models import Amendment, Appointment, Body, BodyKind, BodyRule, Meeting, Member, Quorum, Restart, Term
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 
 HELD_ON = date(2013, 1, 17)
 

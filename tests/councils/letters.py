@@ -4,13 +4,13 @@ from django.utils import timezone
 
 from councils.agenda.lawful import GROUNDS, consults_on_files
 from councils.agenda.services.agenda import add_block, add_item, give_number
-from councils.letters.drafting import proposed_organ
+from councils.letters.letter_texts import proposed_organ
 from councils.letters.services import drafts
-from councils.letters.services.issues import issue_council_letter
+from councils.letters.services.issuance import issue_council_letter
 from councils.letters.services.publication import publish_opinion
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import BlockKind, LetterKind, Result, Subject
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.councils.sittings import adjourned
 from tests.dispatches.desk import has_left
 

@@ -1,11 +1,11 @@
 """Published minutes and their corrections, made by the services."""
 
-from councils.minutes.importing.minutes import read_minutes
+from councils.minutes.importing.parser import read_minutes
 from councils.minutes.importing.source import source_of, split_lines
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.minutes.services.minutes_corrections import correct_minutes
 from councils.minutes.services.utterances import add_utterance, edit_utterance
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.councils.sittings import adjourned
 
 FIRST, SECOND = "住所の話です。", "電話番号の話です。"

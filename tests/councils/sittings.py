@@ -7,7 +7,7 @@ from django.utils import timezone
 from councils.agenda.services.agenda import add_block, add_item, edit_agenda_item, give_number
 from councils.meetings.services.attendance import call_members
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Presence, Subject, Term
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department
 from registry.records.models import Proposal
 from registry.records.proposals.services.scheduling import schedule_proposal

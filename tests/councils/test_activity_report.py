@@ -12,10 +12,10 @@ from councils.agenda.services.matters import bring_matter
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import MeetingStatus, Result
 from councils.papers.packet import print_packet
-from councils.papers.packet_contents import contents_digest
+from councils.papers.packet_digest import contents_digest
 from councils.papers.services import distribute, require_distributable
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.models import ActivityVersion
 from tests.councils.sittings import adjourned, sitting

@@ -5,7 +5,7 @@ import pytest
 from councils.agenda import agenda, ordering
 from councils.agenda.services.agenda import StaleAgenda, add_block, add_item, arrange_agenda, put_on_agenda
 from councils.models import AgendaItem, BlockKind, Consultation, Meeting
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.records.models import Proposal
 from registry.records.sheets.kinds import LINKAGE
 from tests.councils.factories import TermFactory, meeting_of

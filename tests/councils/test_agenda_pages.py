@@ -10,11 +10,11 @@ from django.utils import timezone
 
 from councils.agenda import agenda, ordering
 from councils.agenda.services.agenda import add_block, add_item, give_number, put_on_agenda, remove_agenda_item
-from councils.meetings.waiting import proposal_key
+from councils.meetings.pending_items import proposal_key
 from councils.models import AgendaItem, Amendment, BlockKind, MeetingStatus
 from councils.papers.readiness import distribution_obstacles, remarks
 from councils.papers.services import add_paper
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.proposals.services import steps
 from registry.records.sheets.kinds import LINKAGE

@@ -14,7 +14,7 @@ from councils.agenda.services.agenda import add_block, add_item, edit_agenda_ite
 from councils.agenda.sheets import clock
 from councils.models import BlockKind, Subject
 from councils.papers.services import add_paper
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.printing import sheets
 from tests.councils.factories import BodyFactory, BodyRuleFactory, TermFactory, meeting_of

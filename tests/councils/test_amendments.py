@@ -13,7 +13,7 @@ from councils.amendments.sheets import values as values_of
 from councils.models import Amendment, BlockKind, Subject
 from councils.papers.packet import print_paper
 from councils.papers.services import add_paper
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.organization.factories import person

@@ -14,7 +14,7 @@ from councils.agenda.services.agenda import add_block, add_item, arrange_agenda,
 from councils.models import BlockKind, MeetingStatus, Restart, Subject
 from councils.papers.services import add_paper
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING

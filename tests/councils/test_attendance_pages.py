@@ -12,7 +12,7 @@ from councils.meetings.services import meetings as services
 from councils.meetings.services.attendance import OutsideAppointment, call_members, record_presence
 from councils.models import Answer, BodyRule, MeetingStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import sitting

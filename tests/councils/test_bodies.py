@@ -10,7 +10,7 @@ from councils.meetings.roster import AmbiguousTermError, roster_of
 from councils.members.forms.members import offered_categories
 from councils.members.services.members import appoint
 from councils.models import Appointment, Body, BodyRule, Meeting, Quorum, Restart
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, TermFactory
 from tests.organization.factories import person

@@ -12,7 +12,7 @@ from councils.agenda.services.agenda import refresh_agenda
 from councils.agenda.services.matters import bring_matter
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import Result
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.filing.plan_changes.services import accept_plan_change, submit_plan_change
 from registry.records.proposals.services.steps import withdraw_proposal

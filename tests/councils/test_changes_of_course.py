@@ -15,7 +15,7 @@ from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes
 from councils.minutes.services.utterances import MemberNamed, add_utterance
 from councils.models import Member, OfficeHolding, Term
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Assignment, Role
 from registry.records.papers.services.papers import create_paper

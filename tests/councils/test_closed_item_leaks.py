@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from councils.meetings.services.outcomes import settle_items
-from councils.minutes.cautions import cautions_of
+from councils.minutes.publication_warnings import cautions_of
 from councils.minutes.services.minutes import (
     begin_minutes,
     marks_left,
@@ -20,8 +20,8 @@ from councils.minutes.services.utterances import add_utterance
 from councils.minutes.sheets import public_values
 from councils.models import Result
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import FactsChanged
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.fact_snapshots import FactsChanged
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils import letters
 from tests.councils.minutes import corrected, settled

@@ -5,15 +5,15 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.meetings.services.outcomes import record_outcome
+from councils.minutes.services.attending_officials import name_ward_speakers
 from councils.minutes.services.minutes import begin_minutes, needs_reason, publish_minutes, return_minutes
 from councils.minutes.services.utterances import add_utterance
-from councils.minutes.services.ward_side import name_ward_speakers
 from councils.models import LetterKind, Result
 from councils.papers.packet import print_paper
 from councils.papers.services import add_paper, attach, distribute
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.search import queries, writing
 from tests.councils import letters

@@ -16,7 +16,7 @@ from councils.models import Member, MinutesStatus, Result
 from councils.upgrading import after_migrate
 from nerima_core.dispatches import kinds
 from nerima_core.files import services as files
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.search import queries, writing
 from nerima_core.search.documents import Document, Line, kind_of

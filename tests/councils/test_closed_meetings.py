@@ -9,12 +9,12 @@ from lxml import html
 from councils.meetings.quorum import quorum_needed
 from councils.models import Attendance, BodyRule, Meeting, Quorum
 from councils.strike_outs import _NOT_COUNTED
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import BodyFactory, TermFactory
 from tests.councils.sittings import adjourned, sitting
 from tests.councils.test_member_pages import boxes
-from tests.councils.test_member_table import checked
+from tests.councils.test_resources import checked
 from tests.incidents.pages import signed_in
 from tests.wards import shared
 

@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from councils.models import Outcome, Result
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from registry.records.sheets.kinds import OUT_OF_PURPOSE

@@ -9,7 +9,7 @@ from councils.meetings.errors import NoBodyRule
 from councils.meetings.services.meetings import create_meeting
 from councils.models import Restart
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.councils.factories import BodyFactory, BodyRuleFactory, TermFactory, meeting_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]

@@ -13,11 +13,11 @@ from councils.meetings.services.outcomes import record_outcome
 from councils.models import BlockKind, Result
 from councils.papers.dates import in_paper_style
 from councils.papers.filing_summary import summary_text
-from councils.papers.filings import add_filing_papers
 from councils.papers.packet import print_packet
-from councils.papers.packet_contents import contents_digest, is_outdated
+from councils.papers.packet_digest import contents_digest, is_outdated
+from councils.papers.proposal_papers import add_filing_papers
 from councils.papers.services import distribute
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from registry.records.register.services.amending import revise_record

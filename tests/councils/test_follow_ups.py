@@ -16,7 +16,7 @@ from councils.minutes.services.minutes import begin_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import FollowUp, FollowUpKind, FollowUpStatus, Result
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
 from tests.client import Client

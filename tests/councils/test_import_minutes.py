@@ -17,13 +17,13 @@ from councils.agenda import agenda
 from councils.meetings.quorum import has_quorum, members_present
 from councils.meetings.roster import roster_of
 from councils.minutes.importing import UnknownBody, plan_of
-from councils.minutes.importing.minutes import read_minutes
+from councils.minutes.importing.parser import read_minutes
 from councils.minutes.importing.source import read_source
 from councils.minutes.services.importing import UnknownMembers, import_minutes, keep_file, refusals_of
 from councils.models import Chairing, Extent, Meeting, MeetingStatus, Member, Method, Minutes, Result
 from nerima_core.files.models import StoredFile
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, BodyFactory, BodyRuleFactory, MemberFactory, TermFactory
 from tests.councils.minutes import parse

@@ -10,7 +10,7 @@ from councils.models import BlockKind, Subject
 from incidents.models import StatementKind
 from incidents.statements.services import draft_statement, issue_statement
 from incidents.tasks import CouncilReportsOwed
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import TermFactory, meeting_of
 from tests.incidents.factories import confirmed, known

@@ -9,7 +9,7 @@ from councils.meetings.quorum import quorum_shown
 from councils.meetings.services.attendance import call_members, record_all_present
 from councils.meetings.services.meetings import open_meeting
 from councils.members.services.members import appoint
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.councils.factories import AppointmentFactory, meeting_of
 from tests.councils.sittings import adjourned, sitting
 

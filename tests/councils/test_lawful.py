@@ -7,12 +7,12 @@ from django.urls import reverse
 
 from councils.agenda.lawful import OnlyReported
 from councils.agenda.services.agenda import add_block, add_item, give_number, put_on_agenda
+from councils.meetings.pending_items import proposal_key
 from councils.meetings.services.meetings import EDITABLE, edit_meeting
 from councils.meetings.services.outcomes import record_outcome
-from councils.meetings.waiting import proposal_key
 from councils.models import BlockKind, Result, Subject
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import TermFactory, internal_meeting, meeting_of
 from tests.councils.sittings import sitting

@@ -13,22 +13,22 @@ from lxml import html
 
 from councils.agenda.services.agenda import correct_consultation_number, remove_agenda_item
 from councils.agenda.services.carry_overs import add_carried_items
-from councils.letters.drafting import SECTIONS
+from councils.letters.letter_texts import SECTIONS
 from councils.letters.services.drafts import drop_council_letter
-from councils.letters.services.issues import issue_council_letter
+from councils.letters.services.issuance import issue_council_letter
 from councils.letters.services.publication import publish_opinion, withhold_opinion
 from councils.meetings.services.outcomes import record_outcome, undo_outcome
 from councils.members.services.members import hold_office
 from councils.models import Consultation, CouncilLetter, LetterKind, Result
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Mode
-from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch
+from nerima_core.dispatches.services.after_issue import cancel_dispatch, correct_dispatch
 from nerima_core.dispatches.services.approvals import refresh_dispatch
 from nerima_core.files.forms import Upload
 from nerima_core.files.services import content_of, may_read
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import FactsChanged
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.fact_snapshots import FactsChanged
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from tests.client import Client

@@ -9,7 +9,7 @@ from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.follow_ups.services import create_followup
 from councils.meetings.services.meetings import close_meeting
 from councils.models import Meeting
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.pages import rows_a_page
 from nerima_privacy.bench.timing import statements

@@ -24,7 +24,7 @@ from nerima_core.dispatches.models import Dispatch
 from nerima_core.files.kinds import FileType
 from nerima_core.files.services import content_of, store
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
 from nerima_privacy.reports.models import AnnualReport

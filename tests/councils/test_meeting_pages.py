@@ -15,7 +15,7 @@ from councils.models import Convocation, Meeting, MeetingStatus, Restart
 from councils.papers.services import distribute
 from nerima_core.common.wareki import format_date
 from nerima_core.files.services import content_of
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, TermFactory, meeting_of

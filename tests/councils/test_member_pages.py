@@ -9,7 +9,7 @@ from django.urls import reverse
 from councils.members.services import members as services
 from councils.models import Category, OfficeHolding
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, MemberFactory, TermFactory
 from tests.councils.sittings import sitting

@@ -9,7 +9,7 @@ from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.meetings.services.outcomes import settle_items
 from councils.minutes.services.minutes import begin_minutes
 from councils.minutes.services.utterances import add_utterance, edit_utterance, remove_utterance
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory
 from tests.councils.sittings import sitting, told

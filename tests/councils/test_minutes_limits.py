@@ -2,7 +2,7 @@
 
 import pytest
 
-from councils.minutes.importing.shapes import UnreadableFileError
+from councils.minutes.importing.datatypes import UnreadableFileError
 from councils.minutes.importing.source import read_source
 from tests.common.tables.books import docx
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from councils.minutes.importing.shapes import Weight
+from councils.minutes.importing.datatypes import Severity
 from councils.minutes.importing.subheadings import subheadings
 from tests.councils.minutes import parse
 from tests.councils.test_minutes_variants import minutes
@@ -18,7 +18,7 @@ def questions(read):
     """Return the words that are asked about when the roster has none of the members."""
     texts = {line.number: line.value for line in read.lines}
     doubts = [*read.doubts, *subheadings(read.members, read.members, texts)]
-    return [doubt.words for doubt in doubts if doubt.weight > Weight.NOTE]
+    return [doubt.words for doubt in doubts if doubt.weight > Severity.NOTE]
 
 
 @pytest.mark.parametrize(
@@ -96,12 +96,12 @@ def test_a_remark_that_names_absent_members_is_read(ending, absent):
 @pytest.mark.parametrize(
     ("remark", "weight"),
     [
-        ("オンライン参加", Weight.NOTE),
-        ("途中から欠席", Weight.NOTE),
-        ("欠席者なし", Weight.NOTE),
-        ("架空委員は途中退席", Weight.NOTE),
-        ("仮設委員はオンラインで参加", Weight.RISKY),
-        ("仮設は欠席の連絡あり", Weight.RISKY),
+        ("オンライン参加", Severity.NOTE),
+        ("途中から欠席", Severity.NOTE),
+        ("欠席者なし", Severity.NOTE),
+        ("架空委員は途中退席", Severity.NOTE),
+        ("仮設委員はオンラインで参加", Severity.RISKY),
+        ("仮設は欠席の連絡あり", Severity.RISKY),
     ],
 )
 def test_any_other_remark_is_noted_and_asked_about_if_it_may_change_the_attendance(remark, weight):

@@ -11,7 +11,7 @@ from councils.meetings.services.outcomes import settle_items
 from councils.minutes.services.minutes import begin_minutes, send_minutes, settle_minutes
 from councils.minutes.services.utterances import MemberNamed, add_utterance, remove_utterance
 from councils.models import Minutes, MinutesStatus, Utterance
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
 from tests.client import token_in

@@ -13,16 +13,16 @@ from councils.members.services.members import hold_office
 from councils.minutes import sheets
 from councils.minutes.changes import minutes_changes
 from councils.minutes.drafting import headings_of, ward_side_of
+from councils.minutes.services.attending_officials import name_ward_speakers
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, refresh_minutes
 from councils.minutes.services.minutes_corrections import abandon_minutes_correction, correct_minutes
 from councils.minutes.services.utterances import add_utterance
-from councils.minutes.services.ward_side import name_ward_speakers
 from councils.minutes.tasks import MinutesToWrite
 from councils.models import Meeting, Minutes, Result, Utterance
 from councils.papers.services import add_paper
 from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
-from nerima_core.history.facts import FactsChanged
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.fact_snapshots import FactsChanged
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.minutes import corrected, published_minutes, settled
 from tests.councils.sittings import adjourned, sitting, told

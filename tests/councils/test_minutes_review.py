@@ -8,11 +8,11 @@ from django.core.management import CommandError, call_command
 from django.urls import reverse
 
 from councils.minutes.importing import plan_of
-from councils.minutes.importing.shapes import Weight
+from councils.minutes.importing.datatypes import Severity
 from councils.minutes.services.importing import import_minutes
 from councils.models import Member, Minutes
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.test_import_minutes import NAME, SHORT, kept, roster, seventh_term
 from tests.organization.factories import person
@@ -131,7 +131,7 @@ def test_plain_names_are_read_as_new_members_without_a_question():
     for listed in PLAIN_NAMES:
         plan = plan_of(minutes_listing(listed).encode())
         names = {name.surname + name.given_name for name in plan.unknown}
-        assert (names, plan.questions(Weight.RISKY)) == ({"甲野太郎", "乙山花子"}, []), listed
+        assert (names, plan.questions(Severity.RISKY)) == ({"甲野太郎", "乙山花子"}, []), listed
 
 
 def test_the_command_adds_plain_names_as_members(run):

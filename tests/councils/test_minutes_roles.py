@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from councils.minutes.importing.roles import Answers, Role
-from councils.minutes.importing.shapes import NOBODY, Weight
+from councils.minutes.importing.datatypes import NOBODY, Severity
+from councils.minutes.importing.line_roles import Answers, LineRole
 from tests.councils.minutes import parse
 from tests.councils.test_minutes_variants import SAID, SPOKEN, minutes, turns
 
-LETTERS = dict(zip("tdpabfocirsuyPhx", Role, strict=True))  # before each line of a style stands that of its role
+LETTERS = dict(zip("tdpabfocirsuyPhx", LineRole, strict=True))  # before each line of a style stands that of its role
 STYLES = {
     "an agenda that stands again above the words": """
         t 第7期第21回見本市個人情報保護審議会会議録
@@ -173,7 +173,7 @@ def test_a_stray_line_is_never_a_value_because_it_follows_one():
                 is_asked = any(line == at + 1 for line, _ in asked(read))
                 values = [read.title, read.when, read.place, read.observers, read.attendees, *read.ward_side]
                 assert is_asked or "鰯鮪" not in str(values), (style, at, stray)
-                assert is_asked or read.lines[at].role != Role.LEFT_OUT, (style, at, stray)
+                assert is_asked or read.lines[at].role != LineRole.LEFT_OUT, (style, at, stray)
                 assert read.held_on == plain.held_on or asked(read)
 
 
@@ -183,7 +183,7 @@ def test_any_roles_can_be_chosen_and_a_line_that_is_left_out_is_stored_nowhere()
         _, texts = parted(style)
         for _ in range(15):
             gone, *others = chance.sample(range(1, len(texts) + 1), 5)
-            roles = {number: chance.choice(list(Role)) for number in others} | {gone: Role.LEFT_OUT}
+            roles = {number: chance.choice(list(LineRole)) for number in others} | {gone: LineRole.LEFT_OUT}
             read = parse("\n".join(texts), Answers(roles, {gone: "鰯鮪"}))
             assert {line.number: line.role for line in read.lines if line.is_chosen} == roles
             assert "鰯鮪" not in str({**vars(read), "lines": None})
@@ -206,7 +206,7 @@ def test_a_shortened_title_is_its_item_and_a_consultation_takes_no_other_item_in
 def test_the_proposals_go_on_from_a_chosen_role():
     text = "第1回見本審議会\n実施\t平成25年7月18日\n構成員\n内田、廣田\nその一\nすずき\nはい。\nそうです。"
     assert (4, "除外") in asked(parse(text))
-    read = parse(text, Answers({3: Role.HEADING, 4: Role.ATTENDEES, 5: Role.ITEM, 6: Role.SPEAKER}))
+    read = parse(text, Answers({3: LineRole.HEADING, 4: LineRole.ATTENDEES, 5: LineRole.ITEM, 6: LineRole.SPEAKER}))
     assert (read.when, len(read.members), read.items[0].title) == ("平成25年7月18日", 2, "その一")
     assert turns(read) == [("すずき", "はい。\nそうです。")]
 
@@ -214,7 +214,7 @@ def test_the_proposals_go_on_from_a_chosen_role():
 def test_what_cannot_be_known_is_asked_and_can_be_typed():
     text = minutes(title="見本審議会会議録", when="5年7月18日", present="13名")
     weights = {doubt.column: doubt.weight for doubt in parse(text).doubts if doubt.weight}
-    assert weights == {"回": Weight.MISSING, "日時": Weight.MISSING, "出席委員": Weight.RISKY}
+    assert weights == {"回": Severity.MISSING, "日時": Severity.MISSING, "出席委員": Severity.RISKY}
     read = parse(text, Answers(values={"session": "3", "date": "R5.7.18", "attendees": "内田 太郎、中村（三）"}))
     assert (asked(read), read.session, read.held_on) == ([], 3, date(2023, 7, 18))
     assert read.attendees == "内田 太郎、中村（三）"
@@ -239,7 +239,7 @@ def test_a_speaker_who_is_named_behind_a_remark_is_asked_about_and_nobody_else_g
         ("内田委員", "反対である。"),
     ]
     first = read.said[1].line
-    assert [doubt.line for doubt in read.doubts if doubt.weight == Weight.RISKY] == [first, first + 2, first + 3]
+    assert [doubt.line for doubt in read.doubts if doubt.weight == Severity.RISKY] == [first, first + 2, first + 3]
 
 
 def test_a_name_behind_a_remark_takes_no_other_lines_and_the_clerk_may_overrule_it():
@@ -248,13 +248,13 @@ def test_a_name_behind_a_remark_takes_no_other_lines_and_the_clerk_may_overrule_
     )
     read = parse(text)
     assert [said.speaker for said in read.said] == ["会長", "廣田委員", "中里委員", NOBODY]
-    read = parse(text, Answers({read.said[2].line: Role.UTTERANCE}))
+    read = parse(text, Answers({read.said[2].line: LineRole.UTTERANCE}))
     assert turns(read)[1:] == [("廣田委員", "・反対である。\n・賛成である。（中里委員）\n・再考されたい。")]
 
 
 def test_a_last_name_without_words_stops_a_command():
     read = parse(minutes(said="（会長）\n意見を求めます。\n短くできないか。\n（廣田委員）"))
-    assert [doubt.words for doubt in read.doubts if doubt.weight == Weight.RISKY] == ["廣田委員"]
+    assert [doubt.words for doubt in read.doubts if doubt.weight == Severity.RISKY] == ["廣田委員"]
 
 
 def test_a_bullet_under_a_numbered_item_is_none_unless_the_clerk_says_so():
@@ -263,7 +263,7 @@ def test_a_bullet_under_a_numbered_item_is_none_unless_the_clerk_says_so():
     assert [item.title for item in read.items] == ["甲計画について", "乙制度について"]
     first, second = (doubt for doubt in read.doubts if doubt.weight)
     assert (first.words, second.words) == ("・甲計画（素案）について", "・今後の予定")
-    assert len(parse(text, Answers({first.line: Role.ITEM})).items) == 3
+    assert len(parse(text, Answers({first.line: LineRole.ITEM})).items) == 3
     assert len(parse(minutes(agenda="1 報告事項\n・甲計画について\n・乙制度について")).items) == 2
 
 
@@ -284,8 +284,8 @@ def test_a_subtitle_is_no_item_unless_the_clerk_says_so():
         assert [item.title for item in read.items] == ["答申案の確認", "運用状況の報告"], text
         assert [said.under.title for said in read.said] == ["答申案の確認", "運用状況の報告"], text
         assert ["保存期間" in doubt.words for doubt in read.doubts if doubt.weight] == [True], text
-    assert asked(parse(given)) == [(11, Role.LEFT_OUT.label)]
-    assert len(parse(given, Answers({11: Role.ITEM})).items) == 3
+    assert asked(parse(given)) == [(11, LineRole.LEFT_OUT.label)]
+    assert len(parse(given, Answers({11: LineRole.ITEM})).items) == 3
 
 
 def test_an_unnumbered_title_at_the_end_of_a_numbered_agenda_is_an_item_and_a_question():

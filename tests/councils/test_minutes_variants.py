@@ -11,9 +11,9 @@ from docx import Document
 from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls
 
-from councils.minutes.importing.findings import findings_of
-from councils.minutes.importing.minutes import read_minutes
-from councils.minutes.importing.shapes import UnreadableFileError, Weight, fold
+from councils.minutes.importing.datatypes import Severity, UnreadableFileError, fold
+from councils.minutes.importing.inferences import findings_of
+from councils.minutes.importing.parser import read_minutes
 from councils.minutes.importing.source import read_source
 from tests.councils.minutes import parse
 from tests.councils.test_import_minutes import NAME, SOURCE
@@ -334,9 +334,9 @@ def test_a_running_header_is_no_part_of_what_is_said(header, asked):
         minutes(said=f"（会長） 区⺠に送る\n- 1 -\n{header}\n通知です。\n- 2 -\n{header}\n（委員） 了解です。")
     )
     assert [fold(one.text) for one in read.said] == ["区民に送る通知です。", "了解です。"]
-    assert sum(one.weight == Weight.RISKY and one.words == header for one in read.doubts) == asked
+    assert sum(one.weight == Severity.RISKY and one.words == header for one in read.doubts) == asked
 
 
 def test_a_garbled_line_is_a_question():
     read = parse(minutes(said="（会長） 見本\ufffd田さんの件です。"))
-    assert ["文字化け" in one.question for one in read.doubts if one.weight == Weight.RISKY] == [True]
+    assert ["文字化け" in one.question for one in read.doubts if one.weight == Severity.RISKY] == [True]

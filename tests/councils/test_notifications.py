@@ -9,7 +9,7 @@ from councils.meetings.notifications import tell_secretariat
 from councils.meetings.services.outcomes import record_outcome, settle_items, undo_outcome
 from councils.minutes.services.minutes import begin_minutes, return_minutes, send_minutes
 from councils.models import BlockKind, FollowUp, FollowUpKind, Result
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from tests.councils.sittings import adjourned, consulted, presented_by, sitting, told

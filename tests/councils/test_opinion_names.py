@@ -2,10 +2,10 @@
 
 import pytest
 
-from councils.letters.obstacles import member_names
+from councils.letters.blockers import member_names
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import Result
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.councils import letters
 from tests.councils.sittings import sitting
 from tests.seeds import seed_layouts

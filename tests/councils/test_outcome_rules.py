@@ -13,7 +13,7 @@ from councils.meetings.services.attendance import record_presence
 from councils.meetings.services.outcomes import settle_items, undo_outcome
 from councils.models import BlockKind, Outcome, Result
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person

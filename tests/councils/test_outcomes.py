@@ -10,7 +10,7 @@ from councils.meetings.services.attendance import record_presence
 from councils.meetings.services.outcomes import begin_items, record_outcome, settle_items, take_vote, undo_outcome
 from councils.models import Extent, Method, Outcome, Result, Vote
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.models import Proposal

@@ -4,15 +4,15 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.meetings.services.waiting import add_missing_filing_papers
+from councils.meetings.services.pending_items import add_missing_filing_papers
 from councils.models import Distribution
 from councils.papers.packet import NOT_FOR_OBSERVERS, papers_of, print_packet
-from councils.papers.packet_contents import contents_digest, is_outdated
+from councils.papers.packet_digest import contents_digest, is_outdated
 from councils.papers.packet_records import remaining_records
 from councils.papers.services import add_paper, distribute, require_distributable
 from councils.upgrading import mark_coming_closed_pages
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.papers.services import supplements
 from registry.records.sheets.kinds import OUTSOURCING

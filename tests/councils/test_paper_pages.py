@@ -22,7 +22,7 @@ from incidents.statements.files import STATEMENT
 from nerima_core.files.gate.services import inspect_file
 from nerima_core.files.models import StoredFile
 from nerima_core.files.services import content_of, store
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import jobs
 from nerima_core.notices.models import Job
 from nerima_core.organization.models import Role

@@ -7,12 +7,12 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.meetings.own_day import as_held
-from councils.meetings.services.waiting import add_missing_filing_papers
+from councils.meetings.historical_data import as_held
+from councils.meetings.services.pending_items import add_missing_filing_papers
 from councils.models import MeetingStatus
 from nerima_core.common.wareki import format_date
-from nerima_core.history.memo import Memo
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.result_cache import ResultCache
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import Proposal
 from registry.records.proposals.services.documents import add_retention
@@ -137,7 +137,7 @@ def test_what_is_read_of_the_past_is_not_remembered_as_the_present(case):
     end_transaction()
     stored(case.proposal, title="改称後の案件")
     end_transaction()
-    memo = Memo()
+    memo = ResultCache()
 
     def title():
         return memo.get("title", lambda: Proposal.objects.get().title)

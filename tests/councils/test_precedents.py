@@ -9,7 +9,7 @@ from councils.agenda.views.precedents import GROUNDS
 from councils.meetings.services.outcomes import settle_items
 from councils.minutes.services.minutes import begin_minutes, send_minutes, settle_minutes
 from councils.minutes.services.utterances import add_utterance
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.search import writing
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING

@@ -11,12 +11,12 @@ from councils.agenda.services.agenda import add_block, add_item, remove_agenda_i
 from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import Distribution, LetterKind, Result, Subject
-from councils.papers.packet_contents import contents_digest
+from councils.papers.packet_digest import contents_digest
 from councils.papers.services import add_paper, distribute
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import jobs
 from nerima_core.notices.models import Job
 from nerima_core.organization.models import Role
@@ -220,7 +220,7 @@ def test_the_packet_is_not_the_main_button_while_a_paper_awaits_its_approval(mee
     if waits == "諮問書":
         item = asked(meeting)
         add_paper(item, title="概要", text="１ 概要", is_ready=True, actor=SYSTEM)
-        convene_meeting(meeting, particulars=Particulars(sent_on=timezone.localdate()), actor=SYSTEM)
+        convene_meeting(meeting, particulars=IssueDetails(sent_on=timezone.localdate()), actor=SYSTEM)
         drafted(item, LetterKind.CONSULTATION)
     choose()
     page = press(visitor, visitor.open(meeting.get_absolute_url()), "決裁依頼", document_number="見本第4号")

@@ -12,10 +12,10 @@ from councils.agenda.services.agenda import add_block, add_item, put_on_agenda, 
 from councils.agenda.services.carry_overs import add_carried_items
 from councils.meetings.services.meetings import cancel_meeting
 from councils.meetings.services.outcomes import record_outcome
-from councils.minutes.forms.ward_side import WardSpeakersForm
+from councils.minutes.forms.attending_officials import WardSpeakersForm
 from councils.models import AgendaItem, Presenter, Result
 from councils.upgrading import link_presenters
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, Succession

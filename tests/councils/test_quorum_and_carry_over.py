@@ -20,7 +20,7 @@ from councils.minutes.services.minutes import begin_minutes, publish_minutes, se
 from councils.models import BlockKind, Meeting, Outcome, Result, Vote
 from councils.papers.services import add_paper, attach
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.councils.factories import meeting_of

@@ -7,7 +7,7 @@ from councils.agenda import agenda
 from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.models import BlockKind
 from councils.papers.services import add_paper
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.councils.factories import TermFactory, meeting_of
 
 pytestmark = pytest.mark.django_db

@@ -10,7 +10,7 @@ from councils.meetings.services.attendance import call_members
 from councils.meetings.services.outcomes import record_outcome
 from councils.minutes.services.minutes import begin_minutes
 from councils.models import Outcome, Result
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import Proposal
 from tests.councils import letters

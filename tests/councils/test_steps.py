@@ -8,15 +8,15 @@ from django.utils import timezone
 from lxml import html
 
 from councils.agenda.services.agenda import put_on_agenda, remove_agenda_item
-from councils.meetings.notices import agenda_difference
+from councils.meetings.convocation_changes import agenda_difference
 from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.outcomes import settle_items
-from councils.meetings.services.waiting import add_missing_filing_papers
+from councils.meetings.services.pending_items import add_missing_filing_papers
 from councils.models import Convocation, Distribution, Meeting
-from councils.papers.packet_contents import OUTDATED, contents_digest, is_outdated
+from councils.papers.packet_digest import OUTDATED, contents_digest, is_outdated
 from councils.papers.services import add_paper, distribute
-from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.states import Status
 from tests.councils.factories import TermFactory, meeting_of
@@ -178,7 +178,9 @@ def test_an_unsent_notice_of_a_moved_meeting_is_not_offered_for_sending(secretar
 def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff, coming):
     item = asked(coming)
     add_paper(item, title="見本", text="１ 概要", is_ready=True, actor=SYSTEM)
-    meeting = convene_meeting(coming, particulars=Particulars(sent_on=timezone.localdate(), way="letter"), actor=SYSTEM)
+    meeting = convene_meeting(
+        coming, particulars=IssueDetails(sent_on=timezone.localdate(), way="letter"), actor=SYSTEM
+    )
     distribute(meeting, pdf(), source_digest=contents_digest(meeting), actor=SYSTEM)
     assert not tasks(staff, "meetings")[0].is_awaited  # its 諮問書 is missing
     coming.body.store_as(SYSTEM, action="edit_reference", omits_letters=True)
@@ -193,7 +195,7 @@ def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff,
 @pytest.mark.both_engines
 def test_the_page_says_what_of_the_agenda_differs_from_the_notice_that_was_sent(secretary, coming):
     first, second = (put_on_agenda(coming, proposal_in("accepted"), kind="report", actor=SYSTEM) for _ in range(2))
-    convene_meeting(coming, particulars=Particulars(sent_on=timezone.localdate(), way="letter"), actor=SYSTEM)
+    convene_meeting(coming, particulars=IssueDetails(sent_on=timezone.localdate(), way="letter"), actor=SYSTEM)
 
     def after(row, **values):
         row.store_as(SYSTEM, action="edit_agenda_item", **values)

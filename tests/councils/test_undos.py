@@ -34,7 +34,7 @@ from councils.models import Answer, BlockKind, FollowUpKind, Meeting, Outcome, R
 from councils.papers.services import add_paper
 from councils.upgrading import mark_dropped_items
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from registry.records.models import Proposal

@@ -5,14 +5,14 @@ from datetime import timedelta
 
 from django.db import transaction
 
-from disclosures.appeals.effect import deemed_served_on, public_notice_of
+from disclosures.appeals.effective_dates import deemed_served_on, public_notice_of
 from disclosures.appeals.notices import owed
+from disclosures.appeals.pending_events import public_notice_wait
 from disclosures.appeals.rules import results_allowed
 from disclosures.appeals.services import course as appeals
 from disclosures.appeals.services import hearing, parties, public_notices, reversals
 from disclosures.appeals.services.parties import Person
 from disclosures.appeals.stays import is_stayed, open_application
-from disclosures.appeals.waits import public_notice_wait
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services import closing, erasing
 from disclosures.cases.services.entries import remove_row
@@ -22,19 +22,19 @@ from disclosures.decisions.services import deciding, referring
 from disclosures.decisions.services.documents import Found, undecided
 from disclosures.execution.recipients import Recipient, corrected_on
 from disclosures.execution.services import fees, payments, recipients, third_parties
-from disclosures.letters.services import drafts, issues
+from disclosures.letters.services import drafts, issuance
 from disclosures.letters.services.decisions import rule_with_letter
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import course_subjects
 from disclosures.models import OutcomeKind, PartyRole, Ruling
 from disclosures.models.appeals import EventKind
 from disclosures.requesters.services import people, representation
-from nerima_core.dispatches.bundles import submitted_with
+from nerima_core.dispatches.approval_bundles import submitted_with
 from nerima_core.dispatches.models import Approval
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals
-from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.courses import Course, step, usually
 from tests.disclosures.factories import PERSON
 from tests.disclosures.steps import all_titles, answered, asked, decided, documented, executed, name_withheld, paid
@@ -85,12 +85,12 @@ def some_documents(case, which):
 
 
 def said(letter):
-    return letter.number, letter.paper_day, str(words_of(letter))
+    return letter.number, letter.paper_day, str(decrypt_letter(letter))
 
 
 def undated(letter):
     """What is approved: the date is set at the issue, and the days counted from it follow."""
-    words = words_of(letter)
+    words = decrypt_letter(letter)
     texts = {one["key"]: one["text"] for one in words["sections"]}
     counted = {"application", "execute_on", "rebuttal", "consulted_on"} & set(texts)
     texts |= {key: re.sub(r"令和\d+年\d+月\d+日|（諮問書を送付する日）", "", texts[key]) for key in counted}
@@ -373,7 +373,7 @@ class RequestSteps(Sending, Course):
 
     @step(papers, is_draft)
     def edit_letter(self, letter):
-        texts = {one["key"]: one["text"].replace(TO_FILL, "見本") for one in words_of(letter)["sections"]}
+        texts = {one["key"]: one["text"].replace(TO_FILL, "見本") for one in decrypt_letter(letter)["sections"]}
         given = {"number": f"6総第{self.papers().count()}-{letter.lock}号", "head": {}, "texts": texts}
         drafts.edit_letter(letter, paper_day=letter.paper_day, lock=letter.lock, actor=self.actor, **given)
 
@@ -410,9 +410,9 @@ class RequestSteps(Sending, Course):
     def issue_letter(self, letter, later):
         given = {
             "harmless": "題名の一部であるため。",
-            "particulars": Particulars() if later else has_left(letter, self.day),
+            "particulars": IssueDetails() if later else has_left(letter, self.day),
         }
-        issues.issue_letter(letter, lock=letter.lock, **given, **self.by)
+        issuance.issue_letter(letter, lock=letter.lock, **given, **self.by)
 
     @step(when=lambda case: not refusals(case), weight=3, gives_up=NO_YES)
     def close_request(self, case, gives_up):

@@ -6,7 +6,7 @@ from disclosures.decisions.outcomes import draft_of
 from disclosures.decisions.services import drafts
 from disclosures.decisions.services.deciding import Particulars, Scope
 from disclosures.decisions.services.documents import Found, undecided
-from disclosures.letters.latest import offered_letter
+from disclosures.letters.current_letter import offered_letter
 from disclosures.letters.services.decisions import draft_notice
 from disclosures.letters.subjects import letter_of
 from disclosures.models import LetterKind, OutcomeKind, RequestStatus

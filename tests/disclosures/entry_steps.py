@@ -6,7 +6,7 @@ from django.db import transaction
 
 from disclosures.appeals.services.parties import edit_address
 from disclosures.cases.services import receiving
-from disclosures.execution.remedies import OWED_BY_DEPARTMENT, OWED_BY_OFFICE, remedies_of
+from disclosures.execution.corrections_and_suspensions import OWED_BY_DEPARTMENT, OWED_BY_OFFICE, remedies_of
 from disclosures.execution.services.recipients import record_remedy
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus

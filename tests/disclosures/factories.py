@@ -16,7 +16,7 @@ from disclosures.models import (
 )
 from disclosures.requesters.services.people import Proof
 from nerima_core.common.regime import Regime
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 
 RECEIVED_ON = date(2024, 6, 3)  # a Monday
 PERSON = {"name": "見本　花子", "address": "練馬区豊玉北九丁目99番99号", "phone": "03-0000-0000"}

@@ -3,7 +3,7 @@
 from collections import Counter
 
 from disclosures.cases.services.entries import remove_row
-from disclosures.execution.accounts import accounts_of
+from disclosures.execution.payment_balances import accounts_of
 from disclosures.execution.services import applications, payments, returns
 from tests.courses import step, usually
 from tests.disclosures.course_steps import may_show, standing

@@ -9,11 +9,11 @@ from disclosures.appeals.services.parties import Person, add_party
 from disclosures.cases.services.receiving import receive_request
 from disclosures.deadlines.services.deadlines import recount
 from disclosures.kinds import RequestKind
-from disclosures.letters.gaps import unfilled
 from disclosures.letters.services.drafts import HEAD, draft_letter, edit_letter
-from disclosures.letters.services.issues import issue_letter
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.letters.services.issuance import issue_letter
 from disclosures.letters.subjects import PARTY_LETTERS, subjects_of
+from disclosures.letters.validation import unfilled
 from disclosures.models import (
     Appeal,
     AppealEvent,
@@ -29,10 +29,10 @@ from disclosures.models import (
     ThirdParty,
     Withholding,
 )
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role, Ward
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, ground, terms, ticket
 from tests.disclosures.steps import remedied
 from tests.dispatches.desk import has_left
@@ -187,7 +187,7 @@ def drafted(case, kind=LetterKind.DECISION, paper_day=None, actor=SYSTEM, **rows
 def edited(letter, paper_day=None, number="6総第1号", corrected=(), **texts):
     """The letter with these texts, and all that was to be filled in filled."""
     letter.refresh_from_db()
-    words = words_of(letter)
+    words = decrypt_letter(letter)
     filled = {one["key"]: one["text"].replace(TO_FILL, "見本") for one in words["sections"]}
     return edit_letter(
         letter, number=number, paper_day=paper_day or letter.paper_day, head={name: words[name] for name in HEAD},
@@ -205,7 +205,7 @@ def issued(letter, **given):
 
 def text(letter, key):
     """What a section of the letter says."""
-    return next(one["text"] for one in words_of(letter)["sections"] if one["key"] == key)
+    return next(one["text"] for one in decrypt_letter(letter)["sections"] if one["key"] == key)
 
 
 def unfilled_labels(words):

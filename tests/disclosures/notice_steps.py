@@ -3,11 +3,11 @@
 from datetime import timedelta
 
 from disclosures.deadlines.services import corrections, extending
-from disclosures.deadlines.services.notices import reschedule_notice
+from disclosures.deadlines.services.notice_dates import reschedule_notice
 from disclosures.execution.services.third_parties import ask_third_party
 from disclosures.models import LetterKind
 from nerima_core.dispatches.models import UNDELIVERED
-from nerima_core.dispatches.services import afterwards
+from nerima_core.dispatches.services import after_issue
 from tests.courses import step
 from tests.dispatches.desk import dispatch_of
 from tests.dispatches.sending import WHY, dispatches
@@ -50,11 +50,11 @@ class NoticeSteps:
 
     @step(dispatches, lambda row: row.counts_from)
     def record_return(self, dispatch):
-        afterwards.record_return(dispatch, returned_on=self.day, **self.by)
+        after_issue.record_return(dispatch, returned_on=self.day, **self.by)
 
     @step(dispatches, lambda row: row.stage == UNDELIVERED)
     def revoke_return(self, dispatch):
-        afterwards.revoke_return(dispatch, reason=WHY, **self.by)
+        after_issue.revoke_return(dispatch, reason=WHY, **self.by)
 
     def only_what_has_left_moves_the_deadline(self, case):
         """Counted here, and not by the services."""

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from disclosures.cases.services.closing import close_request
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.models import DisclosureRequest, Execution, Method, Outcome, OutcomeKind, RequestStatus
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.disclosures.factories import RECEIVED_ON, received
 
 DECIDED_ON = RECEIVED_ON + timedelta(days=10)

@@ -5,17 +5,17 @@ from datetime import date, timedelta
 from disclosures.decisions.services.deciding import Scope, decide_request, notify_outcome
 from disclosures.decisions.services.documents import Found, Held, edit_documents
 from disclosures.decisions.services.referring import answer_referral, refer_request
-from disclosures.decisions.titles import title_key
-from disclosures.execution.accounts import Account
+from disclosures.decisions.title_checks import title_key
+from disclosures.execution.corrections_and_suspensions import remedies_of
 from disclosures.execution.handovers import disclosed_by
-from disclosures.execution.remedies import remedies_of
+from disclosures.execution.payment_balances import Account
 from disclosures.execution.services.executing import execute_disclosure
 from disclosures.execution.services.payments import record_payment
 from disclosures.execution.services.recipients import record_remedy
 from disclosures.execution.services.third_parties import answer_third_party, ask_third_party
 from disclosures.kinds import RequestKind
 from disclosures.models import AT_THE_COUNTER, Outcome, OutcomeKind
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.disclosures.factories import RECEIVED_ON, ground, received, terms
 from tests.organization.factories import DepartmentFactory
 

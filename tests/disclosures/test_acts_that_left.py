@@ -17,20 +17,20 @@ from disclosures.deadlines.terms import NoticeTooLate
 from disclosures.decisions.services.deciding import AlreadySent, Particulars, remove_outcome, withdraw_request
 from disclosures.execution.services.third_parties import answer_third_party
 from disclosures.letters.services.drafts import redraft_letter
-from disclosures.letters.services.issues import issue_letter
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.letters.services.issuance import issue_letter
 from disclosures.models import Letter, LetterKind, OutcomeKind, RequestStatus
 from disclosures.requesters.services.deaths import record_death
 from disclosures.requesters.services.people import edit_requester, person_of
 from disclosures.statistics.reading import bases_of
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.errors import OtherStage
-from nerima_core.dispatches.services import issues
-from nerima_core.dispatches.services.afterwards import cancel_dispatch, record_return, record_sending, revoke_sending
+from nerima_core.dispatches.services import issuance
+from nerima_core.dispatches.services.after_issue import cancel_dispatch, record_return, record_sending, revoke_sending
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.permissions import RULES
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from tests.disclosures.factories import received
 from tests.disclosures.letters import drafted, edited, text, ward
 from tests.disclosures.pages import whole_page
@@ -87,7 +87,7 @@ def post(client, route, *keys, **typed):
 
 def issue(letter, on, sends_later=False):
     letter = Letter.objects.get(pk=letter.pk)
-    particulars = issues.Particulars(sent_on=None if sends_later else on)
+    particulars = issuance.IssueDetails(sent_on=None if sends_later else on)
     given = {"harmless": "題名の一部であるため。", "particulars": particulars}
     return issue_letter(letter, lock=letter.lock, **given, **by(on))
 
@@ -185,7 +185,7 @@ def test_an_extension_waits_for_every_holder_and_takes_no_letter_of_an_earlier_o
     asked(case, *departments, on=day(1, 18), due_on=day(1, 25))
     planned_extension(case)
     for on, end in ((day(2, 10), FIRST_END), (day(2, 12), EXTENDED_END)):
-        button = current(steps_of(again(case), RULES, on)).button
+        button = current_step(steps_of(again(case), RULES, on)).button
         assert browser(desk.clerk).post(button.url, button.fields).status_code == 303
         issue(edited(Letter.objects.latest("pk")), on)
         assert again(case).due_on == end
@@ -286,11 +286,11 @@ def test_a_returned_decision_is_sent_again_to_the_new_address_and_its_days_run_f
     with refused(OtherStage, "再送の書類"):
         record_sending(dispatch_of(first), sent_on=day(2, 1), way="letter", **by(day(2, 1)))
     edit_requester(case, person=person_of(case) | {"address": NEW_ADDRESS}, lock=again(case).lock, actor=SYSTEM)
-    owed = current(steps_of(again(case), RULES, day(2, 2)))
+    owed = current_step(steps_of(again(case), RULES, day(2, 2)))
     assert (owed.title, "返戻" in owed.note) == ("決定の通知", True)
     clerk.post(owed.button.url, owed.button.fields)
     second = issue(edited(redraft_letter(Letter.objects.latest("pk"), actor=SYSTEM), number="6総第2号"), day(2, 2))
-    words = words_of(second)
+    words = decrypt_letter(second)
     assert (words["to_address"], "返戻" in words["lead"], "誤り" in words["lead"]) == (NEW_ADDRESS, True, False)
     assert "令和9年3月4日" in text(second, "application")
     assert [one.apply_by for one in awaited_executions(again(case))] == [day(3, 4)]
@@ -327,7 +327,7 @@ def test_nobody_is_asked_to_send_a_letter_to_the_dead(desk):
     record_death(again(case), death_known_on=day(2, 2), **by(day(2, 2)))
     task = tasks(desk.clerk, "papers_to_send")[0]
     assert (task.button, task.detail) == ("書類を確認", "本人死亡")
-    assert current(steps_of(again(case), RULES, day(2, 2))).title == "書類の取消し（決定通知書）"
+    assert current_step(steps_of(again(case), RULES, day(2, 2))).title == "書類の取消し（決定通知書）"
     cancel_dispatch(dispatch, reason="本人の死亡のため", **by(day(2, 2)))
     assert close_request(again(case), retention_years=1, **by(day(2, 2))).closed_on
 
@@ -337,7 +337,7 @@ def test_a_returned_extension_leads_the_work_until_a_decision_rests_on_it(desk):
     dispatch = dispatch_of(issue(written(case, LetterKind.EXTENSION, day(2, 15)), day(2, 15)))
     with rolled_back():
         record_return(dispatch, returned_on=day(2, 22), **by(day(2, 22)))
-        owed = current(steps_of(again(case), RULES, day(2, 22)))
+        owed = current_step(steps_of(again(case), RULES, day(2, 22)))
         assert (owed.title, "返戻" in owed.note) == ("期限の延長の通知", True)
     decided(again(case), decided_on=day(2, 19), on=day(2, 19))
     record_return(dispatch, returned_on=day(2, 22), **by(day(2, 22)))
@@ -406,7 +406,7 @@ def test_an_unanswered_correction_is_asked_for_again_and_the_term_stands_still_f
     for _ in range(2):
         assert post(clerk, "reschedule_correction", case.pk, row.pk, due_on="R9.2.10").status_code == 303
     assert "令和9年1月26日" in case.notes.get().opened("text")
-    assert current(steps_of(again(case), RULES, day(1, 28))).title == "再度の補正の求め"
+    assert current_step(steps_of(again(case), RULES, day(1, 28))).title == "再度の補正の求め"
     assert [task.since for task in tasks(desk.clerk, "requests", day(1, 28))] == [day(1, 28)]
     with rolled_back():
         post(clerk, "reschedule_correction", case.pk, row.pk, sends_later="False")
@@ -414,7 +414,7 @@ def test_an_unanswered_correction_is_asked_for_again_and_the_term_stands_still_f
     second = written(case, LetterKind.CORRECTION, day(1, 28))
     approved(second, desk, day(1, 29))
     second = issue(second, day(1, 29))
-    assert "令和9年1月19日に求めた補正" in words_of(second)["lead"]
+    assert "令和9年1月19日に求めた補正" in decrypt_letter(second)["lead"]
     assert (second.paper_day, text(second, "correct_by")) == (day(1, 29), "令和9年2月10日")
     assert "1月29日" in step(case, "再度の補正の求め", day(1, 29)).note
     assert post(clerk_on(day(1, 29)), "reschedule_correction", case.pk, row.pk, due_on="R9.2.3").status_code == 422

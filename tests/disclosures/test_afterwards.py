@@ -17,7 +17,7 @@ from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.models import OutcomeKind, Ruling
 from disclosures.redaction.copies import FitCopy
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.sheets.kinds import PROVISION

@@ -12,9 +12,9 @@ from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import return_referral
 from disclosures.models import Document, Original, Phrase, Referral
 from disclosures.redaction import storage
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.files.models import StoredFile
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.disclosures.factories import ground, received, reference
 from tests.disclosures.redaction.records import record
@@ -108,7 +108,7 @@ def test_each_document_gets_its_own_purpose_originals_and_withheld_parts(referra
         for row in Document.objects.all()
     ]
     assert rows == [(TITLE, 3, PURPOSE, 0, 0), ("録音", None, "苦情の処理", 1, 1)]
-    assert issued.unsealed(Original.objects.get().file) == pdf
+    assert issued_pdfs.unsealed(Original.objects.get().file) == pdf
     assert PURPOSE in page.client.get(referral.get_absolute_url()).text
 
 

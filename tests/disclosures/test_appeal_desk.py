@@ -7,27 +7,27 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from disclosures.appeals import verdicts
-from disclosures.appeals.decisions import parts_after
-from disclosures.appeals.effect import effective_on
+from disclosures.appeals import part_rulings
+from disclosures.appeals.current_decision import parts_after
+from disclosures.appeals.effective_dates import effective_on
 from disclosures.appeals.services import course, hearing, public_notices
 from disclosures.appeals.services.parties import Person, join_appeal, notify_party
 from disclosures.cases.open_points import refusals
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.services.executing import why_not_executable
-from disclosures.letters.services import drafts, issues
-from disclosures.letters.services.companions import draft_companions
+from disclosures.letters.fact_snapshots import changes_of
+from disclosures.letters.services import drafts, issuance
+from disclosures.letters.services.bundled_drafts import draft_companions
 from disclosures.letters.services.decisions import rule_with_letter
-from disclosures.letters.services.texts import words_of
-from disclosures.letters.sources import changes_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.models import EventKind, FeeSchedule, LetterKind, OutcomeKind, Ruling
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import LAPSED, Mode
-from nerima_core.dispatches.services import afterwards, approvals
-from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services import after_issue, approvals
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.home.inbox import inbox_of
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited, issued, text, ward
@@ -113,7 +113,7 @@ def consult(w, day=ON):
 
 def report(w):
     consult(w)
-    opened = {verdicts.key_of(verdicts.parts_at_issue(appeal_of(w))[1]): ""}
+    opened = {part_rulings.key_of(part_rulings.parts_at_issue(appeal_of(w))[1]): ""}
     course.report_appeal(w.appeal, reported_on=ON, summary="所見は事実である。", opened=opened, **BY)
     tell(w, ON, "conclusion_told_on")
     return opened
@@ -151,7 +151,7 @@ def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals
     def send(*kinds):
         for kind in kinds:
             letter = letter_of(w, kind)
-            issues.issue_letter(letter, lock=letter.lock, particulars=Particulars(sent_on=TODAY), **BY)
+            issuance.issue_letter(letter, lock=letter.lock, particulars=IssueDetails(sent_on=TODAY), **BY)
 
     # test_desk_costs.py writes and sends each of these papers at the desk.
     post(desk(w), {"answer": "第三者の情報である。"}, number="第1号", **SUBMIT)
@@ -181,7 +181,7 @@ def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals
     assert "答申（答申第12号）を受けた" in text(ruling, "outline")
     assert "不開示のままとなる部分に不服があるとき" in text(ruling, "appeal")
     notice = letter_of(w, LetterKind.DECISION)
-    assert words_of(notice)["lead"].startswith(f"{format_date(TODAY)}にした裁決に基づき")
+    assert decrypt_letter(notice)["lead"].startswith(f"{format_date(TODAY)}にした裁決に基づき")
     assert ("同席者の氏名" in text(notice, "withheld"), "所見" in text(notice, "withheld")) == (True, False)
     assert (effective_on(appeal_of(w)), w.case.outcomes.count()) == (TODAY, 1)
     assert (len(tasks(w.people.clerk, "requests_to_finish")), tasks(w.people.clerk, "appeals")) == (1, [])
@@ -218,7 +218,7 @@ def test_a_decision_is_cited_by_the_day_of_its_notice_and_an_older_draft_stays_v
         older = drafted(again(w.case), LetterKind.DEFENCE, ON)
         patch.undo()
         assert format_date(ON - DAY) in text(older, "decision")
-        assert changes_of(letter_of(w, LetterKind.DEFENCE), words_of(older)) == []
+        assert changes_of(letter_of(w, LetterKind.DEFENCE), decrypt_letter(older)) == []
     cited = text(drafted(again(w.case), LetterKind.DEFENCE, ON), "decision")
     assert cited.endswith(f"に対する「部分開示」の決定（{format_date(ON)}付け6総第1号で通知）")
 
@@ -287,7 +287,7 @@ def test_a_return_after_the_joint_approval_keeps_both_drafts_and_the_decision_fo
     ruling, decision = ruling_and_decision(w)
     approvals.return_dispatch(papers.approved(ruling, w.people), reason="再検討", actor=w.people.head)
     assert (appeal_of(w).ruled_on, appeal_of(w).new_decided_on) == (None, None)
-    assert words_of(letter_of(w, LetterKind.DECISION))["lead"].startswith("（決裁の日）")
+    assert decrypt_letter(letter_of(w, LetterKind.DECISION))["lead"].startswith("（決裁の日）")
     assert len(tasks(w.people.clerk, "papers_to_send")) == 1
     page = press(follow(desk(w), "案を修正"), part_0="opened", part_1="kept", departure_reason="既知のため。")
     press(press(page, **NEXT), **SUBMIT)
@@ -311,7 +311,7 @@ def test_an_approval_on_paper_is_typed_once_for_both_and_the_decision_cannot_go_
     papers.choose(Mode.RECORDED)
     _, decision = ruling_and_decision(w)
     with refused(DomainError, match="裁決の後に"):
-        issues.issue_letter(decision, lock=decision.lock, **BY)
+        issuance.issue_letter(decision, lock=decision.lock, **BY)
     page = desk(w)
     assert len(html.fromstring(page.text).xpath("//*[@id='paper']//article")) == 2
     page = press(press(page, approved_on=TODAY, approver="総務部長"), way="letter")
@@ -352,7 +352,7 @@ def test_a_ruling_that_came_back_is_served_by_public_notice_and_the_report_is_pu
     course.report_appeal(w.appeal, reported_on=ON, **BY)
     course.rule_appeal(w.appeal, ruled_on=ON, ruling=Ruling.REJECTED, reason="理由", **BY)
     ruling = issued(drafted(again(w.case), LetterKind.RULING, ON))
-    afterwards.record_return(dispatch_of(ruling), returned_on=ON + DAY, **BY)
+    after_issue.record_return(dispatch_of(ruling), returned_on=ON + DAY, **BY)
     form = follow(desk(w), "送付できないとき（公示送達）")
     assert "掲示場" in form.text
     with rolled_back("on the last day"):

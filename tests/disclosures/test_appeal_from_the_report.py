@@ -7,9 +7,9 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from disclosures.appeals import verdicts
-from disclosures.appeals.decisions import parts_after
-from disclosures.appeals.proceedings import pending
+from disclosures.appeals import part_rulings
+from disclosures.appeals.current_decision import parts_after
+from disclosures.appeals.procedure_warnings import pending
 from disclosures.appeals.services import course
 from disclosures.appeals.services.parties import notify_party
 from disclosures.appeals.services.reversals import remove_appeal, undo_appeal_ruling
@@ -17,20 +17,20 @@ from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import NotFinished, close_request
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found
-from disclosures.letters.gaps import gaps_of
-from disclosures.letters.services import issues, texts
+from disclosures.letters.services import encrypted_texts, issuance
 from disclosures.letters.services.decisions import rule_with_letter
+from disclosures.letters.validation import validation_errors
 from disclosures.models import LetterKind, OutcomeKind, RequestStatus, Ruling
 from disclosures.requesters.services.people import edit_requester
 from disclosures.upgrading import update_reference_data
 from nerima_core.dispatches.models import Mode
-from nerima_core.dispatches.services import afterwards, approvals
-from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services import after_issue, approvals
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.permissions import RULES
-from nerima_core.printing.prose.filling import TO_FILL
-from nerima_core.web.steps import current
+from nerima_core.printing.prose.placeholders import TO_FILL
+from nerima_core.web.steps import current_step
 from tests.disclosures.factories import PERSON, received
 from tests.disclosures.letters import LATER, drafted, edited, issued, text, ward
 from tests.disclosures.pages import desk_form, tab
@@ -100,7 +100,7 @@ def now(appeal):
 
 
 def next_step(case):
-    return current(steps_of(again(case), set(RULES), LATER)).title
+    return current_step(steps_of(again(case), set(RULES), LATER)).title
 
 
 def test_the_defence_gives_a_day_for_the_rebuttal_and_the_consultation_begins_from_it(w):
@@ -125,7 +125,7 @@ def test_a_ruling_is_a_draft_until_the_approval_of_its_paper_and_takes_that_day(
     assert "一部認容" not in "".join(one.title + one.note for one in steps_of(again(w.case), set(RULES), LATER))
     read_and_approve(submitted, on=APPROVED, actor=w.people.head)
     letter.refresh_from_db()
-    letter = issues.issue_letter(letter, lock=letter.lock, particulars=has_left(letter), **BY)
+    letter = issuance.issue_letter(letter, lock=letter.lock, particulars=has_left(letter), **BY)
     assert (now(appeal).ruled_on, now(appeal).ruling) == (APPROVED, Ruling.PARTLY_UPHELD)
     assert (text(letter, "ruled_on"), letter.paper_day) == ("令和6年11月22日", APPROVED)
     first, *rest = text(letter, "ruling").splitlines()
@@ -147,8 +147,10 @@ def test_a_ruling_takes_the_day_of_an_approval_on_paper_but_none_before_the_repo
     papers.choose(Mode.RECORDED)
     given = {"approver": "区長", "sent_on": APPROVED, "is_day_confirmed": True}
     with refused(ValidationError, match="答申のあった日より前"):
-        issues.issue_letter(letter, lock=letter.lock, particulars=Particulars(approved_on=FILED, **given), **BY)
-    letter = issues.issue_letter(letter, lock=letter.lock, particulars=Particulars(approved_on=APPROVED, **given), **BY)
+        issuance.issue_letter(letter, lock=letter.lock, particulars=IssueDetails(approved_on=FILED, **given), **BY)
+    letter = issuance.issue_letter(
+        letter, lock=letter.lock, particulars=IssueDetails(approved_on=APPROVED, **given), **BY
+    )
     assert (now(appeal).ruled_on, text(letter, "ruled_on")) == (APPROVED, "令和6年11月22日")
     assert now(appeal).parties.get().ruling_told_on == APPROVED
 
@@ -183,7 +185,7 @@ def test_a_ruling_that_departs_from_the_report_or_from_its_own_parts_is_asked_ab
 def test_the_main_text_names_every_opened_part_and_a_changed_report_ends_the_draft(w):
     appeal, letter = draft(w)
     letter = edited(letter, ruling="本件審査請求の一部を認容する。")
-    assert [gap.label for gap in gaps_of(letter, texts.words_of(letter))] == ["主文"]
+    assert [gap.label for gap in validation_errors(letter, encrypted_texts.decrypt_letter(letter))] == ["主文"]
     assert post(w, "report_appeal", appeal, part_1="kept", conclusion="").status_code == 303
     assert (now(appeal).draft_ruling, now(appeal).report_conclusion) == ("", Ruling.REJECTED)
     assert (w.case.letters.get().status, next_step(w.case)) == ("dropped", "裁決")
@@ -192,10 +194,10 @@ def test_the_main_text_names_every_opened_part_and_a_changed_report_ends_the_dra
 def test_of_a_refusal_a_document_that_the_ruling_does_not_open_stays_withheld_as_a_whole(w):
     case = documented(received(), *(Found(title, 1, [name_withheld()]) for title in ("相談票", "調査票")))
     appeal = consulted(notified(case, kind=OutcomeKind.REFUSED, reason="理由"))
-    opened = {verdicts.key_of(verdicts.parts_at_issue(appeal)[0]): ""}
+    opened = {part_rulings.key_of(part_rulings.parts_at_issue(appeal)[0]): ""}
     course.report_appeal(appeal, reported_on=REPORTED, opened=opened, **BY)
     rule_with_letter(appeal, ruled_on=APPROVED, ruling=Ruling.PARTLY_UPHELD, opened=opened, **BY)
-    assert list(map(verdicts.name_of, parts_after(now(appeal)))) == ["調査票の「全部」"]
+    assert list(map(part_rulings.name_of, parts_after(now(appeal)))) == ["調査票の「全部」"]
 
 
 def test_a_closed_request_runs_again_with_its_appeal_and_closes_as_before_if_that_was_a_mistake(w):
@@ -250,18 +252,18 @@ def test_a_ruling_that_came_back_leaves_again_as_it_was_issued_under_a_new_cover
     appeal = advised(w, part_1="kept")
     course.rule_appeal(appeal, ruled_on=ENTERED, ruling=Ruling.REJECTED, reason="答申のとおり。", **BY)
     letter = issued(drafted(again(w.case), LetterKind.RULING, ENTERED))
-    words, case = texts.words_of(letter), again(w.case)
-    dispatch = afterwards.record_return(dispatch_of(letter), returned_on=APPROVED, **BY)
+    words, case = encrypted_texts.decrypt_letter(letter), again(w.case)
+    dispatch = after_issue.record_return(dispatch_of(letter), returned_on=APPROVED, **BY)
     assert refusals(case) == ["裁決書を送付していない関係人がいます"]
     edit_requester(case, person=PERSON | {"address": "転居先町9-9-9"}, lock=case.lock, actor=SYSTEM)
     with refused(DomainError, match="作り直しません"):
-        afterwards.correct_dispatch(dispatch, **BY)
+        after_issue.correct_dispatch(dispatch, **BY)
     sending = reverse("record_sending", args=[dispatch.pk])
-    assert current(steps_of(again(case), set(RULES), LATER)).button.url == sending
+    assert current_step(steps_of(again(case), set(RULES), LATER)).button.url == sending
     cover = text_of(w.office.get(reverse("print_address", args=[case.pk, letter.pk])).getvalue(), tmp_path)
     assert ("転居先町" in cover, "豊玉北九丁目" in cover, "返戻されました" in cover) == (True, False, True)
     assert w.office.post(sending, {"sent_on": APPROVED + 7 * DAY, "way": "registered"}).status_code == 303
-    assert (texts.words_of(case.letters.get()), refusals(case)) == (words, [])
+    assert (encrypted_texts.decrypt_letter(case.letters.get()), refusals(case)) == (words, [])
     assert (now(appeal).ruled_on, appeal.parties.get().ruling_told_on) == (ENTERED, APPROVED + 7 * DAY)
 
 

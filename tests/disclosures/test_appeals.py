@@ -8,29 +8,29 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from lxml import html
 
-from disclosures.appeals.decisions import Part, changes, in_force
-from disclosures.appeals.figures import results_after_appeal
-from disclosures.appeals.papers import doubts
-from disclosures.appeals.proceedings import lateness, omissions, term_end
+from disclosures.appeals.current_decision import DecryptedPart, changes, decision_in_force
+from disclosures.appeals.letter_facts import doubts
+from disclosures.appeals.procedure_warnings import lateness, omissions, term_end
 from disclosures.appeals.recitals import facts_of
 from disclosures.appeals.rules import results_after
 from disclosures.appeals.services import course as appeals
 from disclosures.appeals.services.hearing import record_appeal_event, redecide_appeal
 from disclosures.appeals.services.parties import Person, notify_party
 from disclosures.appeals.services.reversals import undo_appeal_ruling
+from disclosures.appeals.statistics import results_after_appeal
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import awaited_executions
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services.third_parties import tell_third_party
-from disclosures.letters.gaps import gaps_of
-from disclosures.letters.services import drafts, errors, texts
+from disclosures.letters.services import drafts, encrypted_texts, errors
+from disclosures.letters.validation import validation_errors
 from disclosures.models import EventKind, LetterKind, Look, OutcomeKind, PartyRole, Ruling
 from nerima_core.common.wareki import format_date
 from nerima_core.files.services import raw_content
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.services import assign
 from tests.disclosures.factories import PERSON, ground, received
@@ -208,7 +208,7 @@ def test_an_upheld_inaction_is_declared_and_binds_the_decision(case, day, findin
     letter = drafted(case, LetterKind.RULING, day)
     assert words in text(letter, "ruling")
     letter = edited(letter, ruling="認容する。")
-    assert [gap.label for gap in gaps_of(letter, texts.words_of(letter))] == ["主文"]
+    assert [gap.label for gap in validation_errors(letter, encrypted_texts.decrypt_letter(letter))] == ["主文"]
     with refused(ValidationError, match="全部に応じる"):
         decided(case, OutcomeKind.ABSENT, reason="理由", decided_on=day, on=day)
 
@@ -244,7 +244,7 @@ def test_a_revoked_disclosure_is_not_carried_out_and_is_decided_again(case, offi
     assert PERSON["name"] not in page(first)
     second = drafted(case, LetterKind.RULING, day, party=requester)
     assert {key: text(second, key) for key in served} == served
-    assert [bool(list(doubts(one, texts.words_of(one)))) for one in (first, second)] == [False, True]
+    assert [bool(list(doubts(one, encrypted_texts.decrypt_letter(one)))) for one in (first, second)] == [False, True]
     issued(second)
     assert "裁決書を送付していない関係人がいます" in refusals(case)
     issued(drafted(case, LetterKind.CHANGE_TOLD, day, party=objector))
@@ -261,7 +261,7 @@ def test_a_revoked_disclosure_is_not_carried_out_and_is_decided_again(case, offi
 def test_a_third_party_has_two_weeks_before_what_is_disclosed_again(case):
     day = FRIDAY
     outcome, appeal = revoked(case, day)
-    parts = [Part(outcome.documents.get(), "取引先", ground(), "法人の利益を害するため。")]
+    parts = [DecryptedPart(outcome.documents.get(), "取引先", ground(), "法人の利益を害するため。")]
     redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=day, withheld=parts, notified_on=day, **BY)
     with refused(DomainError, match="第三者が反対"):
         executed(outcome, on=day + 14 * DAY)
@@ -304,7 +304,7 @@ def test_the_new_decision_starts_from_the_old_parts_and_shows_what_is_newly_disc
     assert "新たに開示：相談票：所見の欄" in tab(office, case, "course")
     letter = drafted(case, appeal=appeal)
     assert (text(letter, "newly_shown"), text(letter, "withheld").count("\n")) == ("・相談票：所見の欄", 0)
-    parts = [Part(outcome.documents.get(), "同席者の姓", ground(), "他の個人の情報であるため。")]
+    parts = [DecryptedPart(outcome.documents.get(), "同席者の姓", ground(), "他の個人の情報であるため。")]
     redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON + DAY, withheld=parts, **BY)
     with pytest.raises(errors.Outdated):
         issued(letter)
@@ -313,7 +313,7 @@ def test_the_new_decision_starts_from_the_old_parts_and_shows_what_is_newly_disc
     assert "同席者の姓" in page(issued(drafts.redraft_letter(letter, actor=SYSTEM)))
     with refused(DomainError, match="発出済み"):
         redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON + DAY, withheld=parts, **BY)
-    assert (in_force(again(case).outcomes.get()).appeal, case.withholdings.standing().count()) == (appeal, 2)
+    assert (decision_in_force(again(case).outcomes.get()).appeal, case.withholdings.standing().count()) == (appeal, 2)
     assert "裁決後の決定" in office.get(reverse("request_figures"), {"year": 2024}).text
     file = office.get(reverse("request_figures"), {"year": 2024, "export": "csv-utf8"}).getvalue().decode()
     assert "裁決の状況,,当初の決定：部分開示／裁決：一部認容／裁決後の決定：部分開示,件数 (件),1," in file.replace(
@@ -355,13 +355,13 @@ def test_each_order_to_correct_sets_a_period_and_is_sent_and_no_ruling_is_dated_
 def test_a_mistaken_ruling_is_undone_with_what_followed_until_a_paper_has_gone_out(case, office):
     outcome, appeal = revoked(case, ON)
     notify_party(appeal.parties.first(), days={"ruling_told_on": ON}, **BY)
-    parts = [Part(outcome.documents.get(), "取引先", ground(), "法人の利益を害するため。")]
+    parts = [DecryptedPart(outcome.documents.get(), "取引先", ground(), "法人の利益を害するため。")]
     redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON, withheld=parts, **BY)
     drafted(case, LetterKind.RULING)
     url = reverse("undo_appeal_ruling", args=[case.pk, appeal.pk])
     assert url in tab(office, case, "course")
     assert office.post(url, {"reason": "棄却の誤り"}).status_code == 303
-    assert (in_force(again(case).outcomes.get()).appeal, case.letters.get().status) == (None, "dropped")
+    assert (decision_in_force(again(case).outcomes.get()).appeal, case.letters.get().status) == (None, "dropped")
     assert (case.new_withholdings.standing().count(), appeal.parties.first().ruling_told_on) == (0, None)
     appeals.rule_appeal(appeal, ruled_on=ON, ruling=Ruling.REJECTED, **BY)
     issued(drafted(case, LetterKind.RULING))

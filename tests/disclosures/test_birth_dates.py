@@ -12,7 +12,7 @@ from disclosures.models import Look, Proves, RequesterIdentity
 from disclosures.requesters.birth_dates import normalized
 from disclosures.requesters.services.people import Proof, edit_requester, look_at_requester, unlock_requester
 from nerima_core.history.casekeys import CaseKeyErased
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.disclosures.factories import PERSON, RECEIVED_ON, proof_kind, received, requester_kind
 from tests.disclosures.standing import again, closed

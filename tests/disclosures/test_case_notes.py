@@ -13,12 +13,12 @@ from disclosures.execution.services.executing import execute_disclosure
 from disclosures.letters import blanks, defaults
 from disclosures.models import ExecutionPolicy, Proves
 from disclosures.requesters.services.people import Proof
-from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.history.casekeys import CaseKeyErased
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from tests.disclosures import letters, standing, steps
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import RECEIVED_ON, proof_kind, received, reference, requester_kind
@@ -59,9 +59,9 @@ def test_a_request_by_mandate_has_a_step_for_the_persons_own_wish(office):
     proofs = [Proof(proof_kind(proves), RECEIVED_ON) for proves in (Proves.IDENTITY, Proves.AUTHORITY)]
     agent = {"requester_kind": requester_kind("任意代理人", is_representative=True)}
     case = steps.documented(received(values=agent, person={"principal_name": "本人"}, proofs=proofs), Found("票"))
-    url, typed = current(steps_of(again(case), RULES, ON)).button.url, {"kind": "unconfirmed", "happened_on": ON}
+    url, typed = current_step(steps_of(again(case), RULES, ON)).button.url, {"kind": "unconfirmed", "happened_on": ON}
     assert [office.post(url, typed | {"text": text}).status_code for text in ("", "入院中のため")] == [422, 303]
-    assert current(steps_of(again(case), RULES, ON)).title == "決定"
+    assert current_step(steps_of(again(case), RULES, ON)).title == "決定"
     other = office.post(reverse("record_own_wish", args=[received().pk]), typed | {"text": "理由"})
     assert "任意代理人による請求について" in other.text
 
@@ -69,7 +69,7 @@ def test_a_request_by_mandate_has_a_step_for_the_persons_own_wish(office):
 def test_a_letter_and_a_copy_are_posted_with_a_tracking_number_under_the_key(office):
     outcome = steps.decided(steps.documented(received(), Found("票")))
     draft = letters.drafted(outcome.case)
-    posted = Particulars(sent_on=draft.paper_day, way="registered", tracking_number=NUMBER)
+    posted = IssueDetails(sent_on=draft.paper_day, way="registered", tracking_number=NUMBER)
     letter = letters.issued(draft, particulars=posted)
     assert all(words in office.get(letter.get_absolute_url()).text for words in ("簡易書留", NUMBER))
     url, typed = reverse("record_sending", args=[dispatch_of(letter).pk]), {"sent_on": letter.paper_day}

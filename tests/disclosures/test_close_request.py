@@ -20,7 +20,7 @@ from disclosures.models import (
     RequestStatus,
 )
 from nerima_core.history.errors import ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import RECEIVED_ON, received

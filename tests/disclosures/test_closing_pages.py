@@ -8,9 +8,9 @@ from django.urls import reverse
 
 from disclosures.cases.services.erasing import erase_request
 from disclosures.models import Document
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.files.models import KeptPaper
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.printing import output, sheets
 from tests.disclosures.factories import PERSON, SUBJECT, received
@@ -81,5 +81,5 @@ def test_the_certificate_says_what_when_by_whom_and_why(case):
         assert words in text
     assert PERSON["name"] not in text
     pdf = auditor.get(url("print_erasure", case)).content
-    assert pdf == issued.content_of(KeptPaper.objects.get(sheet="erasure", row=case.erasure.pk))
+    assert pdf == issued_pdfs.content_of(KeptPaper.objects.get(sheet="erasure", row=case.erasure.pk))
     assert pdf == output.print_one(sheet, case.erasure, date(2031, 4, 1), allow_missing=False)

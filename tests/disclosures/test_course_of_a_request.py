@@ -5,22 +5,22 @@ from types import SimpleNamespace
 
 import pytest
 
-from disclosures.cases.holders import Holders
-from disclosures.deadlines.notices import TERMS
+from disclosures.cases.responsible_organs import ResponsibleOrgans
+from disclosures.deadlines.notice_dates import TERMS
 from disclosures.letters.drafting import draft
-from disclosures.letters.gaps import AFTER_LAPSE
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.notified_values import told_by
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import ABOUT
-from disclosures.letters.told import told_by
+from disclosures.letters.validation import AFTER_LAPSE
 from disclosures.models import AT_THE_COUNTER, DisclosureRequest, LetterKind, OutcomeKind, Proves, RequestStatus, Ruling
 from disclosures.requesters.services.people import Proof, person_of
 from disclosures.requesters.views.reading import documents_shown
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.courses import every_write_refused
 from tests.disclosures.course_steps import RequestSteps, said, undated
 from tests.disclosures.draft_steps import DRAFT_ROUTES, DraftSteps
@@ -214,7 +214,7 @@ class RequestCourse(DraftSteps, EntrySteps, HandoverSteps, NoticeSteps, Revision
 
     def it_was_issued_with_the_present_facts(self, letter):
         """Against a fresh draft, and not by the comparison that the services use."""
-        fresh, words = draft(letter, person_of(letter.case)), words_of(letter)
+        fresh, words = draft(letter, person_of(letter.case)), decrypt_letter(letter)
         assert [words[name] for name in ("to_name", "to_address")] == [fresh["to_name"], fresh["to_address"]]
         known = {one["key"]: one["text"] for one in fresh["sections"] if one["key"] in ("subject", "documents", "due")}
         typed = {one["key"]: one["text"] for one in words["sections"]}
@@ -273,7 +273,7 @@ class RequestCourse(DraftSteps, EntrySteps, HandoverSteps, NoticeSteps, Revision
             assert not (withheld and document.outcome.kind == OutcomeKind.FULL)
             assert document.outcome.kind != OutcomeKind.ABSENT
             if document.outcome.kind == OutcomeKind.EXISTENCE_REFUSED:
-                holders = Holders(case)
+                holders = ResponsibleOrgans(case)
                 assert not any(holders.documents_held(document.outcome, one) for one in holders.of_case())
 
     def nothing_is_disclosed_under_a_stay(self, case):

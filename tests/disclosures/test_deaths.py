@@ -15,10 +15,10 @@ from disclosures.requesters.services.people import Proof
 from disclosures.statistics.checks import checks
 from disclosures.statistics.reading import figures_of
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions.disclosures import DISCLOSURES
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from nerima_privacy.reports.requests import request_figures
 from tests.disclosures import letters
 from tests.disclosures.factories import RECEIVED_ON, proof_kind, received, reference, requester_kind
@@ -43,7 +43,7 @@ def died(case):
 
 
 def next_step(case):
-    return current(steps_of(again(case), DISCLOSURES, KNOWN)).title
+    return current_step(steps_of(again(case), DISCLOSURES, KNOWN)).title
 
 
 def test_before_the_decision_nothing_more_is_owed_and_it_is_no_withdrawal():

@@ -16,7 +16,7 @@ from disclosures.kinds import RequestKind
 from disclosures.models import Intake, Outcome, OutcomeKind, RequestCorrection, RequestStatus, TermPolicy
 from nerima_core.common.regime import Regime
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted

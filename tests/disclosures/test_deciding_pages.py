@@ -18,7 +18,7 @@ from disclosures.decisions.services.referring import answer_referral
 from disclosures.models import Execution, OutcomeKind, Phrase, Referral
 from nerima_core.files.models import StoredFile
 from nerima_core.files.storage import digest_of
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor

@@ -10,16 +10,16 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from disclosures.appeals.decisions import in_force
+from disclosures.appeals.current_decision import decision_in_force
 from disclosures.appeals.services.course import file_appeal
+from disclosures.case_page.services import remember_settings
 from disclosures.cases.services.receiving import edit_request
 from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.decisions.services.documents import Found, Held
-from disclosures.desk.services import remember_settings
 from disclosures.execution.services.third_parties import answer_third_party, tell_third_party
-from disclosures.letters import waiting
+from disclosures.letters import objection_period
 from disclosures.letters.paper_kind import LETTERS
-from disclosures.letters.services import drafts, issues
+from disclosures.letters.services import drafts, issuance
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import LetterKind, Ruling
 from disclosures.statistics.reading import bases_of
@@ -27,11 +27,11 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.services.approvals import record_approval, return_dispatch
-from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.disclosures.factories import ground, received
 from tests.disclosures.letters import drafted, edited, text
 from tests.disclosures.pages import desk_form
@@ -49,7 +49,7 @@ from tests.disclosures.steps import (
     name_withheld,
     notified,
 )
-from tests.disclosures.test_desk import (
+from tests.disclosures.test_case_page import (
     BLANKS,
     SUBMIT,
     answered_request,
@@ -158,8 +158,8 @@ def test_the_wait_of_a_third_party_and_the_figures_count_from_the_approval(desk,
         False,
     ]
     choose(Mode.NONE)
-    posted = {"particulars": Particulars(sent_on=approved_on), "harmless": "題名の一部であるため。"}
-    issues.issue_letter(told, lock=told.lock, on=approved_on, actor=SYSTEM, **posted)
+    posted = {"particulars": IssueDetails(sent_on=approved_on), "harmless": "題名の一部であるため。"}
+    issuance.issue_letter(told, lock=told.lock, on=approved_on, actor=SYSTEM, **posted)
     with pytest.raises(DomainError, match="第三者が反対"):
         executed(outcome, on=approved_on + timedelta(14))
 
@@ -191,10 +191,10 @@ def test_an_approval_before_the_typing_dates_the_decision_and_leaves_a_third_par
     page = desk.clerk.get(case.get_absolute_url())
     offered = {"blank_1": str(TODAY + timedelta(30)), "blank_2": str(TODAY + timedelta(60)), "number": "1"}
     assert press(desk.clerk, page, **BLANKS | offered | {named(page, "text_purpose"): "相談のため"}).status_code == 303
-    first = waiting.first_day(case.letters.get())
+    first = objection_period.first_day(case.letters.get())
     assert press(desk.clerk, case, approved_on=approved_on, approver="情報公開課長").status_code == 303
     outcome = case.outcomes.get()
-    assert (outcome.decided_on, waiting.first_day(case.letters.get())) == (approved_on, first)
+    assert (outcome.decided_on, objection_period.first_day(case.letters.get())) == (approved_on, first)
     about = next(one.key for one in subjects_of(again(case)) if one.kind == LetterKind.THIRD_PARTY_TOLD)
     assert text(drafts.draft_letter(case, about=about, paper_day=TODAY, actor=SYSTEM), "execute_on") == format_date(
         first
@@ -273,30 +273,30 @@ def test_the_decision_after_a_ruling_is_changed_in_place_and_dated_by_its_approv
         dispatch = papers.approved(letter, desk.people)
         assert case.appeals.get().new_decided_on == TODAY
         return_dispatch(dispatch, reason="全部開示です。", actor=desk.people.head)
-    assert in_force(again(case).outcomes.get()).kind == ""
+    assert decision_in_force(again(case).outcomes.get()).kind == ""
     assert desk.clerk.post(url, {"kind": "full"}).status_code == 303
     changed = case.letters.get()
     assert (changed.pk, changed.number, text(changed, "purpose")) == (letter.pk, letter.number, "別の目的")
-    changed, before = edited(changed), waiting.first_day(changed)
+    changed, before = edited(changed), objection_period.first_day(changed)
     monkeypatch.setattr(timezone, "now", clock(day))
     given = {"on": day, "actor": SYSTEM}
     if mode == Mode.IN_APPLICATION:
         papers.approved(changed, desk.people, on=day)
-        given["particulars"] = Particulars(sent_on=day)
+        given["particulars"] = IssueDetails(sent_on=day)
     else:
-        early = Particulars(sent_on=TODAY, approved_on=ON - timedelta(1), approver="課長")
+        early = IssueDetails(sent_on=TODAY, approved_on=ON - timedelta(1), approver="課長")
         with pytest.raises(ValidationError, match="決裁の対象が生じた日"):
-            issues.issue_letter(changed, lock=changed.lock, particulars=early, **given)
+            issuance.issue_letter(changed, lock=changed.lock, particulars=early, **given)
         with rolled_back():
-            before_draft = Particulars(sent_on=TODAY, approved_on=TODAY - timedelta(3), approver="課長")
-            issues.issue_letter(changed, lock=changed.lock, particulars=before_draft, **given)
+            before_draft = IssueDetails(sent_on=TODAY, approved_on=TODAY - timedelta(3), approver="課長")
+            issuance.issue_letter(changed, lock=changed.lock, particulars=before_draft, **given)
             assert case.appeals.get().new_decided_on == before_draft.approved_on
-            assert waiting.first_day(case.letters.get()) == before
-        given["particulars"] = Particulars(sent_on=day, approved_on=day, approver="課長")
-    sent = issues.issue_letter(changed, lock=case.letters.get().lock, **given)
-    decision, first = in_force(again(case).outcomes.get()), waiting.first_day(case.letters.get())
+            assert objection_period.first_day(case.letters.get()) == before
+        given["particulars"] = IssueDetails(sent_on=day, approved_on=day, approver="課長")
+    sent = issuance.issue_letter(changed, lock=case.letters.get().lock, **given)
+    decision, first = decision_in_force(again(case).outcomes.get()), objection_period.first_day(case.letters.get())
     assert (decision.kind, decision.decided_on, "全部を開示" in LETTERS.page(sent, {})) == ("full", day, True)
-    assert [waiting.sentence(one) in text(sent, "execution") for one in (before, first)] == [False, True]
+    assert [objection_period.sentence(one) in text(sent, "execution") for one in (before, first)] == [False, True]
     with pytest.raises(DomainError, match="第三者が反対"):
         executed(outcome, on=day + timedelta(14))
 

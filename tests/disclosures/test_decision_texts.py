@@ -4,31 +4,31 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from disclosures.appeals.decisions import Part
+from disclosures.appeals.current_decision import DecryptedPart
 from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.decisions.services.deciding import Particulars
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.revisions import revise_outcome
-from disclosures.letters import sources
+from disclosures.letters import fact_snapshots
 from disclosures.letters.decision_texts import without_repeats
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.services.drafts import draft_letter
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import LetterKind, OutcomeKind, Phrase, Proves
 from disclosures.requesters.services.people import Proof
-from nerima_core.dispatches.omissions import plain_text
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.layout_omissions import plain_text
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.disclosures.factories import ground, proof_kind, received, reference, requester_kind
 from tests.disclosures.letters import drafted, text
 from tests.disclosures.pages import desk_form, title_keys
 from tests.disclosures.standing import again
 from tests.disclosures.steps import TITLE, all_titles, asked, documented, name_withheld, notified
 from tests.disclosures.test_answer_page import document, part
-from tests.disclosures.test_desk import BLANKS, SUBMIT, answered_request, office, press
+from tests.disclosures.test_case_page import BLANKS, SUBMIT, answered_request, office, press
 from tests.disclosures.test_law_requests import won
 from tests.dispatches.desk import TODAY, browser
 from tests.organization.factories import person
@@ -139,7 +139,7 @@ def letter_after_ruling(first_kind, **decision):
     particulars = Particulars(hides_titles=first_kind == "refused")
     appeal = won(notified(case, kind=OutcomeKind(first_kind), reason=CIRCUMSTANCE, particulars=particulars))
     if decision["kind"] == "partial":
-        decision["withheld"] = [Part(case.documents.get(), "所見", ground(), CIRCUMSTANCE)]
+        decision["withheld"] = [DecryptedPart(case.documents.get(), "所見", ground(), CIRCUMSTANCE)]
     decision["checked_titles"] = all_titles(case)
     redecide_appeal(appeal, decided_on=TODAY, reason=CIRCUMSTANCE, on=TODAY, actor=SYSTEM, **decision)
     subject = next(row for row in subjects_of(again(case)) if row.kind == LetterKind.DECISION and row.appeal)
@@ -175,11 +175,11 @@ def test_a_further_ground_or_fact_of_a_part_follows_the_decisions_own_reason():
 def test_an_earlier_draft_that_gives_its_reason_twice_is_not_outdated(desk):
     press(desk.clerk, desk.fathers, **SUBMIT | refusal(desk))
     letter = desk.fathers.letters.get()
-    words = words_of(letter)
+    words = decrypt_letter(letter)
     words["facts"]["reason"][1] += f"\n法第78条第1項第1号　本人{HARM}{CIRCUMSTANCE}"
-    assert sources.changes_of(letter, words) == []
+    assert fact_snapshots.changes_of(letter, words) == []
     words["facts"]["reason"][1] += "別の事情。"
-    assert [change.label for change in sources.changes_of(letter, words)] == ["決定の理由"]
+    assert [change.label for change in fact_snapshots.changes_of(letter, words)] == ["決定の理由"]
 
 
 def test_neither_the_result_nor_the_departments_parts_are_decided_until_the_officer_says_so(desk):

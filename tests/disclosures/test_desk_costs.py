@@ -9,7 +9,7 @@ from disclosures.decisions.services.documents import Found
 from disclosures.models import Letter
 from tests.disclosures.standing import again
 from tests.disclosures.steps import TITLE, name_withheld
-from tests.disclosures.test_desk import BLANKS, HANDED_OVER, answered_request, handover_url, office
+from tests.disclosures.test_case_page import BLANKS, HANDED_OVER, answered_request, handover_url, office
 from tests.dispatches.desk import TODAY
 from tests.ending import end_transaction
 from tests.upgrade.finishing import values_of, words

@@ -11,7 +11,7 @@ from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.models import Appeal, DisclosureRequest, RequestCorrection
 from disclosures.requesters.services.people import look_at_requester
 from nerima_core.history.casekeys import CaseKeyErased
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import RECEIVED_ON

@@ -42,7 +42,7 @@ from disclosures.requesters.services.people import edit_requester, look_at_reque
 from nerima_core.history.errors import DomainError
 from nerima_core.history.models import Trail
 from nerima_core.history.sealed import SealedField
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.disposal.models import Disposal, DisposalItem
 from tests.disclosures import letters, standing

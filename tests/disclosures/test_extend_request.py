@@ -11,7 +11,7 @@ from disclosures.deadlines.terms import NoticeTooLate, WrongTerm
 from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
 from disclosures.models import RequestStatus
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import received

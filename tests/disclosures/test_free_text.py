@@ -32,7 +32,7 @@ from disclosures.redaction.services.exposures import record_exposures
 from disclosures.requesters.services import deaths, representation
 from nerima_core.dispatches import urls as dispatch_urls
 from nerima_core.dispatches.models import Mode
-from nerima_core.dispatches.services.afterwards import record_return
+from nerima_core.dispatches.services.after_issue import record_return
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.organization.models import Role
 from oversight.audits.trail import indexing
@@ -42,7 +42,7 @@ from tests.disclosures.pages import title_keys
 from tests.disclosures.redaction import records
 from tests.dispatches import desk
 from tests.ending import end_transaction
-from tests.files.blackout.test_comparison import given as sample
+from tests.files.redaction_engine.test_comparison import given as sample
 from tests.organization.factories import person
 from tests.reverses.pairs import start
 from tests.reverses.running import clock

@@ -19,20 +19,20 @@ from disclosures.execution.services.payments import record_payment
 from disclosures.execution.services.returns import record_copy_return
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.letters.facts import last_day_to_apply_on
-from disclosures.letters.services.issues import set_day
-from disclosures.letters.told import told_by
+from disclosures.letters.notified_values import told_by
+from disclosures.letters.services.issuance import set_day
 from disclosures.models import DisclosureRequest, Execution, ExecutionPolicy, FeeSchedule
 from disclosures.statistics.breakdowns import breakdowns
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Mode
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
 from nerima_privacy.home.inbox import inbox_of
 from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import drafted, edited, text
 from tests.disclosures.standing import again, row_of
 from tests.disclosures.steps import ON, TITLE, asked, decided, documented, executed, heard, name_withheld, notified
-from tests.disclosures.test_desk import BLANKS, answered_request, office, press
+from tests.disclosures.test_case_page import BLANKS, answered_request, office, press
 from tests.disclosures.test_law_requests import won
 from tests.dispatches.desk import TODAY, choose
 from tests.ending import end_transaction

@@ -11,7 +11,7 @@ from disclosures.decisions.services.deciding import withdraw_request
 from disclosures.decisions.services.referring import remove_referral, return_referral
 from disclosures.models import Look, Proves
 from disclosures.requesters.services.people import Proof
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.disclosures.factories import PERSON, RECEIVED_ON, proof_kind, received, requester_kind
 from tests.disclosures.standing import again, closed

@@ -22,24 +22,24 @@ from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import answer_referral
 from disclosures.execution.services.third_parties import answer_third_party, ask_third_party, tell_third_party
 from disclosures.kinds import RequestKind
-from disclosures.letters import cautions, drafting
-from disclosures.letters.gaps import gaps_of
-from disclosures.letters.services import drafts, errors, texts
+from disclosures.letters import drafting, letter_warnings
+from disclosures.letters.services import drafts, encrypted_texts, errors
 from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.subjects import subjects_of
+from disclosures.letters.validation import validation_errors
 from disclosures.models import Intake, LetterKind, OutcomeKind, Proves, Ruling
 from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
 from disclosures.statistics.reading import figures_of
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.files import issued as kept
+from nerima_core.files import issued_pdfs as kept
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import User
 from nerima_core.printing import sheets
 from nerima_core.printing.errors import BrokenLayout
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from nerima_core.web.sheets import sheet_html
 from tests.client import Client
 from tests.disclosures.factories import PERSON, RECEIVED_ON, proof_kind, received, requester_kind
@@ -105,7 +105,7 @@ def held(case, *answers):
 
 
 def page(letter):
-    letter.opened_words = texts.words_of(letter)
+    letter.opened_words = encrypted_texts.decrypt_letter(letter)
     return sheet_html("letter", letter)
 
 
@@ -129,7 +129,7 @@ def test_row_23_the_holder_decides_and_hears_the_appeal(units, holder, organ, ca
     case = held(case, (units["tax"], []), (units[holder], [Found("指導の記録")]))
     decided(case)
     (letter,) = decision_letters(case)
-    assert texts.words_of(letter)["issuer"] == organ
+    assert encrypted_texts.decrypt_letter(letter)["issuer"] == organ
     assert f"{organ}に対して審査請求" in text(letter, "appeal")
     assert "区長" not in page(letter)
 
@@ -142,7 +142,7 @@ def test_two_holders_send_two_letters_and_each_hears_its_own_appeal(units, case)
     )
     outcome = decided(case, OutcomeKind.PARTIAL)
     first, second = decision_letters(case)
-    said = [(texts.words_of(one)["title"], text(one, "documents")) for one in (first, second)]
+    said = [(encrypted_texts.decrypt_letter(one)["title"], text(one, "documents")) for one in (first, second)]
     assert said == [
         ("保有個人情報部分開示決定通知書", "1｜納税の記録｜1枚"),
         ("保有個人情報開示決定通知書", "1｜指導の記録｜"),
@@ -157,7 +157,7 @@ def test_two_holders_send_two_letters_and_each_hears_its_own_appeal(units, case)
     with pytest.raises(ValidationError, match="どの実施機関"):
         appeals.file_appeal(outcome, filed_on=ON, claim="", **BY)
     appeals.file_appeal(outcome, filed_on=ON, claim="", organ=units["school"].parent, **BY)
-    assert texts.words_of(drafted(case, LetterKind.CONSULTATION))["issuer"] == "練馬区教育委員会"
+    assert encrypted_texts.decrypt_letter(drafted(case, LetterKind.CONSULTATION))["issuer"] == "練馬区教育委員会"
 
 
 def test_the_office_says_who_holds_a_document_that_no_department_named(units, case):
@@ -238,7 +238,7 @@ def test_a_disclosure_on_a_special_basis_follows_the_mandatory_hearing(case):
     third = ask_third_party(case, sends_later=False, **given, basis="discretion", basis_reason="保護のため。", **BY)
     hearing = drafted(case, LetterKind.THIRD_PARTY, ON, third_party=third)
     assert text(hearing, "hearing") == "同法第86条第2項第2号\n保護のため。"
-    assert "開示に反対する" in enclosure_html(hearing, texts.words_of(hearing))
+    assert "開示に反対する" in enclosure_html(hearing, encrypted_texts.decrypt_letter(hearing))
     for early in (ON - DAY, ON):
         with pytest.raises(ValidationError, match="令和6年6月14日（金）以降"):
             decided(case, on=ON + DAY, decided_on=early, **special)
@@ -261,24 +261,24 @@ def test_a_transfer_has_a_letter_to_the_receiver_and_a_notice_without_advice(cas
     case = decided(case, OutcomeKind.TRANSFERRED, reason="都が作成したため。", particulars=moved).case
     notice = drafted(case)
     assert "審査請求" not in page(notice)
-    assert unfilled_labels(texts.words_of(notice)) == ["移送先の連絡先"]
-    words = texts.words_of(issued(drafted(case, LetterKind.TRANSFER)))
+    assert unfilled_labels(encrypted_texts.decrypt_letter(notice)) == ["移送先の連絡先"]
+    words = encrypted_texts.decrypt_letter(issued(drafted(case, LetterKind.TRANSFER)))
     assert (words["to_name"], words["to_address"], unfilled_labels(words)) == ("東京都知事　様", "", [])
 
 
 def test_a_letter_offers_no_day_of_disclosure_before_the_objector_has_had_two_weeks(case):
     heard(case)
     letter = drafted(decided(case).case)
-    words = texts.words_of(letter)
+    words = encrypted_texts.decrypt_letter(letter)
     (section,) = (one for one in words["sections"] if one["key"] == "execution")
     assert "令和6年6月28日以後" in section["text"]
     days = {"令和6年6月27日": True, "R6.6.20": True, "６月２７日": True, "2024/6/28": False, "1月8日": False}
     for day, is_early in days.items():
         section["text"] = f"・事務所で実施できる日　{day}から7月31日まで、8時30分から17時まで、本町6-6-20"
-        assert ("開示の実施の日" in [gap.label for gap in gaps_of(letter, words)]) is is_early, day
+        assert ("開示の実施の日" in [gap.label for gap in validation_errors(letter, words)]) is is_early, day
     for answer, is_early in {"には実施できません": False, "実施できます": True}.items():
         section["text"] = f"・ご希望（閲覧、令和6年6月20日）のとおり{answer}。"
-        assert ("開示の実施の日" in [gap.label for gap in gaps_of(letter, words)]) is is_early
+        assert ("開示の実施の日" in [gap.label for gap in validation_errors(letter, words)]) is is_early
 
 
 def test_a_representative_who_loses_authority_gets_no_disclosure(office):
@@ -325,7 +325,11 @@ def test_everybody_concerned_is_told_of_the_consultation_and_the_ruling_has_its_
     assert refusals(case) == ["諮問をした旨を通知していない関係人がいます", "裁決書を送付していない関係人がいます"]
     assert "未了" in tab(office, case, "course")
     notices = [issued(drafted(case, LetterKind.CONSULTATION_TOLD, party=one)) for one in appeal.parties.standing()]
-    assert [texts.words_of(one)["to_name"] for one in notices] == ["不服法人　様", "見本　花子　様", "反対法人　様"]
+    assert [encrypted_texts.decrypt_letter(one)["to_name"] for one in notices] == [
+        "不服法人　様",
+        "見本　花子　様",
+        "反対法人　様",
+    ]
     assert PERSON["name"] not in page(notices[0])
     ruling = issued(drafted(case, LetterKind.RULING))
     assert "裁決の取消しの訴え" in text(ruling, "appeal")
@@ -391,7 +395,7 @@ def test_who_wins_an_appeal_is_told_and_shown_before_the_request_is_closed(rulin
 def test_a_correction_that_a_ruling_grants_in_part_is_told_as_such():
     outcome = notified(correction(), kind=OutcomeKind.DECLINED, reason="理由")
     letter = drafted(outcome.case, appeal=won(outcome, Ruling.PARTLY_UPHELD))
-    assert texts.words_of(letter)["title"] == "保有個人情報一部訂正決定通知書"
+    assert encrypted_texts.decrypt_letter(letter)["title"] == "保有個人情報一部訂正決定通知書"
 
 
 def test_an_earlier_execution_does_not_carry_out_a_ruling_and_a_closed_request_stays(case):
@@ -429,7 +433,7 @@ def test_the_other_holders_extension_a_used_number_and_a_missing_telephone_are_p
     )
     issued(first)
     assert "練馬区教育委員会の決定期間延長通知書が未発出" in tab(office, case, "letters")
-    assert list(cautions.warnings_of(second, texts.words_of(second))) == []
+    assert list(letter_warnings.warnings_of(second, encrypted_texts.decrypt_letter(second))) == []
     other = edited(drafted(decided(received()).case), number="６総第１号")
     shown = office.get(reverse("issue_letter", args=[other.case_id, other.pk])).text
     settings = reverse("master_rows", args=["municipality"])
@@ -474,7 +478,9 @@ def test_a_draft_of_an_earlier_release_or_of_other_days_is_drafted_again(case):
     with pytest.raises(errors.Outdated, match="決定の期限、延長する日数が変わりました"):
         issued(letter)
     old = drafts.redraft_letter(letter, actor=SYSTEM)
-    words = {name: value for name, value in texts.words_of(old).items() if name not in ("receipt", "terms")}
+    words = {
+        name: value for name, value in encrypted_texts.decrypt_letter(old).items() if name not in ("receipt", "terms")
+    }
     old.seal(words=json.dumps(words | {"form_label": "（様式は仮）"}))
     old.layout_code, old.organ = "", None
     old.save_as(SYSTEM, action="edit_letter")
@@ -487,7 +493,10 @@ def test_a_draft_of_an_earlier_release_or_of_other_days_is_drafted_again(case):
 
 def test_the_office_sends_a_letter_of_its_own_and_a_wrong_placeholder_is_named(case):
     layout = own_layout()
-    assert texts.words_of(issued(drafted(case, LetterKind.OWN)))["title"] == "保有個人情報の開示請求について（通知）"
+    assert (
+        encrypted_texts.decrypt_letter(issued(drafted(case, LetterKind.OWN)))["title"]
+        == "保有個人情報の開示請求について（通知）"
+    )
     layout.wording["lead"] = "{phone}"
     layout.save_as(SYSTEM, action="load_demo")
     with pytest.raises(BrokenLayout, match="phone"):
@@ -504,7 +513,7 @@ def test_the_forms_say_what_they_are_about(case):
     assert "開示を受けた" in blank_form("correction", LATER)
     assert "委任する事項" in blank_form("proxy", LATER)
     letter = edited(drafted(decided(documented(case, Found("相談票"))).case))
-    form = enclosure_html(letter, texts.words_of(letter))
+    form = enclosure_html(letter, encrypted_texts.decrypt_letter(letter))
     assert [words for words in ("練馬区長", letter.number, "相談票", "令和6年7月25日") if words not in form] == []
 
 

@@ -14,7 +14,7 @@ from disclosures.deadlines.terms import Correction, Facts, TooLongAfterDisclosur
 from disclosures.kinds import RequestKind
 from disclosures.models import Ground, Phrase, ProofKind, TermPolicy
 from disclosures.upgrading import after_migrate
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import read_fixture
 from nerima_core.organization.models import Role
 from tests.disclosures.factories import ground, proof_kind, received, reference, terms

@@ -8,20 +8,20 @@ import pytest
 from django.urls import reverse
 
 from disclosures.letters import blanks
-from disclosures.letters.cautions import warnings_of
-from disclosures.letters.gaps import gaps_of
+from disclosures.letters.letter_warnings import warnings_of
 from disclosures.letters.services import drafts, errors
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.letters.validation import validation_errors
 from disclosures.models import Proves
 from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
 from nerima_core.dispatches.errors import NoLongerDraft
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, proof_kind, received, requester_kind
 from tests.disclosures.letters import LATER, drafted, edited, issued, text, ward
 from tests.disclosures.standing import again
@@ -95,7 +95,7 @@ def test_a_letter_without_a_title_gets_one_in_the_editor_before_it_goes_out(offi
         issued(letter)
     for title in ("誤り", "開示決定通知書"):
         office.post(url("edit_letter", letter), boxes(office, url("edit_letter", letter)) | {"title": title})
-    assert words_of(issued(letter))["title"] == "開示決定通知書"
+    assert decrypt_letter(issued(letter))["title"] == "開示決定通知書"
 
 
 def test_the_blanks_of_the_execution_take_usual_spellings_and_refuse_impossible_days_and_hours(office, letter):
@@ -114,18 +114,18 @@ def test_the_blanks_of_the_execution_take_usual_spellings_and_refuse_impossible_
     letter.refresh_from_db()
     assert [words for words in FILLED if words not in text(letter, "execution")] == []
     letter = edited(letter)
-    assert gaps_of(letter, words_of(letter)) == []
-    words = words_of(letter)
+    assert validation_errors(letter, decrypt_letter(letter)) == []
+    words = decrypt_letter(letter)
     blank = {"text": "準備に要する日数　3日、送付に要する費用　（記入してください）円"}
     sections = [one | blank if one["key"] == "execution" else one for one in words["sections"]]
-    assert gaps_of(letter, words | {"sections": sections})[0].label.endswith("（送付に要する費用）")
+    assert validation_errors(letter, words | {"sections": sections})[0].label.endswith("（送付に要する費用）")
     with pytest.raises(errors.Incomplete, match=r"実施できる日時（.+にしてください）"):
         issued(edited(letter, paper_day=date(2024, 7, 2)))
 
 
 def test_a_rewritten_execution_is_checked_too(letter):
     letter = edited(letter)
-    words = words_of(letter)
+    words = decrypt_letter(letter)
     assert list(warnings_of(letter, words)) == []
     (section,) = (one for one in words["sections"] if one["key"] == "execution")
     texts = {
@@ -135,7 +135,7 @@ def test_a_rewritten_execution_is_checked_too(letter):
         "・ご希望（閲覧、令和6年6月10日）のとおりには実施できません。": False,
     }
     for section["text"], is_wrong in texts.items():
-        assert bool(gaps_of(letter, words)) is is_wrong, section["text"]
+        assert bool(validation_errors(letter, words)) is is_wrong, section["text"]
     assert "場所" in "".join(warnings_of(letter, words))
 
 
@@ -146,7 +146,7 @@ def test_a_new_draft_keeps_what_was_typed_unless_the_facts_or_the_layout_have_ch
     assert office.post(page, sent).status_code == 303
     for _ in range(2):
         letter = drafts.redraft_letter(letter, actor=SYSTEM)
-        assert head.items() <= words_of(letter).items()
+        assert head.items() <= decrypt_letter(letter).items()
         assert (text(letter, "contact"), "審査請求" in text(letter, "appeal")) == ("窓口", True)
         assert TO_FILL not in text(letter, "execution")
 
@@ -158,7 +158,7 @@ def test_a_new_draft_keeps_what_was_typed_unless_the_facts_or_the_layout_have_ch
     for _ in ("with the digests of the drafted texts", "and without, as of an earlier release"):
         letter = drafts.redraft_letter(letter, actor=SYSTEM)
         assert [words for words in (*FILLED, "駐車場") if words not in text(letter, "execution")] == []
-        words = words_of(letter)
+        words = decrypt_letter(letter)
         assert (text(letter, "contact"), words["to_postcode"], words["seal"]) == ("新しい窓口", "176-0001", "公印省略")
         letter.seal(words=json.dumps({name: value for name, value in words.items() if name != "drafted"}))
         letter.save_as(SYSTEM, action="edit_letter")

@@ -7,8 +7,8 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from disclosures.appeals.proceedings import term_end
-from disclosures.cases.holders import Holders
+from disclosures.appeals.procedure_warnings import term_end
+from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.cases.services.closing import unfinished
 from disclosures.cases.steps import steps_of
 from disclosures.deadlines.office_days import OfficeDays
@@ -19,19 +19,19 @@ from disclosures.deadlines.terms import application_deadline
 from disclosures.decisions.services.deciding import Particulars, notify_outcome
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.kinds import RequestKind
-from disclosures.letters.cautions import warnings_of
-from disclosures.letters.reasons import says_nothing, worded
-from disclosures.letters.services import errors, issues
+from disclosures.letters.letter_warnings import warnings_of
+from disclosures.letters.refusal_reasons import says_nothing, worded
+from disclosures.letters.services import errors, issuance
 from disclosures.letters.services.drafts import edit_letter
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.models import ClosedDay, FeeSchedule, LetterKind, OutcomeKind, Phrase, Proves
 from disclosures.requesters.services.people import NotProven, Proof
 from disclosures.upgrading import update_reference_data
-from nerima_core.common.working_days import rolled
+from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import read_fixture
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, reference, requester_kind, terms
 from tests.disclosures.letters import drafted, edited, text
@@ -53,11 +53,11 @@ _rows, rows = shared(_ward)
 def issued(letter, **texts):
     letter = edited(letter, **texts)
     given = {"harmless": "題名の一部であるため。", "particulars": has_left(letter)}
-    return issues.issue_letter(letter, lock=letter.lock, **given, **BY)
+    return issuance.issue_letter(letter, lock=letter.lock, **given, **BY)
 
 
 def warnings(letter):
-    return "".join(warnings_of(letter, words_of(letter)))
+    return "".join(warnings_of(letter, decrypt_letter(letter)))
 
 
 @pytest.mark.parametrize(("day", "set_to"), [(ON, "令和6年6月27日"), (ON + 9 * DAY, "到達の日から１４日以内")])
@@ -129,11 +129,11 @@ def test_a_refusal_to_say_whether_data_exists_reads_the_same_whoever_holds_any(r
     for answers in (([], []), ([], found), (found, []), (found, found)):
         with rolled_back(str(answers)):
             case = held(rows["case"], *zip((tax, school), answers, strict=True))
-            before = Holders(case).of_notices()
+            before = ResponsibleOrgans(case).of_notices()
             decided(case, OutcomeKind.EXISTENCE_REFUSED, reason="通報の有無が分かるため（法第78条第1項第2号）。")
             drafts = decision_letters(case)
-            assert before == Holders(case).of_notices() == [one.organ for one in drafts]
-            said.append([words_of(one) for one in drafts])
+            assert before == ResponsibleOrgans(case).of_notices() == [one.organ for one in drafts]
+            said.append([decrypt_letter(one) for one in drafts])
             assert (again(case).status, warnings(drafts[0])) == ("decided", "")
             assert ("件名" in warnings(edited(drafts[0], reason="通報の記録について"))) == any(answers)
     assert [words["issuer"] for words in said[0]] == ["練馬区長", "練馬区教育委員会"]
@@ -149,7 +149,7 @@ def test_who_disclosed_the_data_decides_on_it_unless_another_is_asked(rows, kind
         if referred:
             held(case, (rows["units"]["tax"], [Found("写し")]))
         decided(case, OutcomeKind.ACCEPTED)
-        assert [words_of(one)["issuer"] for one in decision_letters(case)] == [issuer]
+        assert [decrypt_letter(one)["issuer"] for one in decision_letters(case)] == [issuer]
 
 
 def test_a_refusal_without_a_ground_or_without_facts_is_questioned(rows):
@@ -207,10 +207,10 @@ def test_a_disclosing_letter_speaks_of_its_issuers_records_and_gives_the_costs(r
     for day, costs in ((ON, ["10円（全3枚で30円）", "窓口で現金"]), (ON + DAY, ["60円", "納付書", "免除"])):
         with rolled_back(str(day)):
             letter = drafted(case, paper_day=day)
-            assert "開示請求について、" in words_of(letter)["lead"]
+            assert "開示請求について、" in decrypt_letter(letter)["lead"]
             assert [words for words in costs if words not in text(letter, "execution")] == []
     case.store_as(SYSTEM, action="load_demo", transferred_from="東京都知事", transferred_on=case.received_on)
-    assert "のうち、練馬区教育委員会が保有する情報について" in words_of(drafted(case, paper_day=ON))["lead"]
+    assert "のうち、練馬区教育委員会が保有する情報について" in decrypt_letter(drafted(case, paper_day=ON))["lead"]
 
 
 def test_the_fee_of_a_request_is_recorded_with_its_reduction_and_owed_until_it_is_paid(rows):
@@ -272,7 +272,10 @@ def test_the_days_of_a_holiday_ordinance_move_the_terms_of_requests_only(rows):
         date(2024, 12, 29): date(2025, 1, 6),  # a Sunday stays closed
     }
     assert {last: application_deadline(policy_of(rows["case"]), last - 30 * DAY) for last in moved} == moved
-    assert (rolled(date(2025, 7, 3)), rolled(date(2025, 12, 29))) == (date(2025, 7, 3), date(2026, 1, 5))
+    assert (working_day_on_or_after(date(2025, 7, 3)), working_day_on_or_after(date(2025, 12, 29))) == (
+        date(2025, 7, 3),
+        date(2026, 1, 5),
+    )
     assert term_end(date(2025, 4, 3), 3) == date(2025, 7, 4)
     for wrong in ({"month": 2, "day": 30}, {"month": 5, "day": 3, "is_open": True}):
         with pytest.raises(ValidationError):
@@ -281,7 +284,7 @@ def test_the_days_of_a_holiday_ordinance_move_the_terms_of_requests_only(rows):
 
 def test_the_days_left_and_the_calendar_count_with_the_days_of_the_ordinance(rows):
     today, office = timezone.localdate(), rows["office"]
-    due_on = rolled(today + 20 * DAY)
+    due_on = working_day_on_or_after(today + 20 * DAY)
     case = received(due_on - 30 * DAY)
     reference(ClosedDay, name="市民の日", month=due_on.month, day=due_on.day)
     left = OfficeDays().countdown(case.due_on, today)

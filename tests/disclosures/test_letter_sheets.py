@@ -14,7 +14,7 @@ from django.utils.html import strip_tags
 from disclosures.cases.sheets.request_form import blank_form
 from disclosures.kinds import kinds_on
 from disclosures.letters.drafting import SHARED, code_of
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.values import MARK
 from disclosures.models import Letter, LetterKind, OutcomeKind, Proves
 from disclosures.requesters.services.people import Proof, person_of
@@ -79,7 +79,7 @@ def is_appealable(letter):
 
 def said(letter):
     """All that the words of a letter say, in the order of the paper."""
-    words, number = words_of(letter), 0
+    words, number = decrypt_letter(letter), 0
     texts = [
         words["form_label"],
         "令和",
@@ -168,7 +168,7 @@ def test_each_layout_is_drafted_from_with_every_place_filled(letters):
         is_old = layout.valid_to == date(2023, 4, 1)
         assert (layout.code, is_old) in used, layout
     for letter in letters:
-        texts = json.dumps(words_of(letter), ensure_ascii=False).replace('{"', "").replace('"values": {}', "")
+        texts = json.dumps(decrypt_letter(letter), ensure_ascii=False).replace('{"', "").replace('"values": {}', "")
         assert ("{" in texts, MARK in texts) == (False, False), letter
 
 

@@ -8,14 +8,14 @@ from django.urls import reverse
 
 from disclosures.decisions.services.deciding import remove_outcome
 from disclosures.kinds import RequestKind
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Appeal, LetterKind, OutcomeKind, ThirdParty
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, terms
 from tests.disclosures.letters import (
     LATER,
@@ -172,14 +172,14 @@ def test_an_extension_that_was_taken_back_is_not_told(office, case):
 def test_a_correction_has_a_notice_to_its_recipients_that_says_nothing_of_who_asked():
     terms(RequestKind.CORRECTION)
     assert subjects(decided(OutcomeKind.DECLINED, asked(RequestKind.CORRECTION)).case, LetterKind.OWN) == []
-    assert words_of(drafted(corrected("見本市長", "見本町長"), LetterKind.OWN))["to_name"] == TO_FILL
+    assert decrypt_letter(drafted(corrected("見本市長", "見本町長"), LetterKind.OWN))["to_name"] == TO_FILL
     letter = drafted(corrected("見本市長"), LetterKind.OWN)
-    words = words_of(letter)
+    words = decrypt_letter(letter)
     assert (words["to_name"], words["to_postcode"], words["to_address"]) == ("見本市長　様", "", "")
     assert ("第97条" in words["lead"], "花子" in str(words)) == (True, False)
     assert issued(letter).status == PaperStatus.ISSUED
 
 
 def test_a_dismissal_cites_the_article_of_the_request_and_none_for_itself(case):
-    lead = words_of(drafted(decided(OutcomeKind.DISMISSED, case).case))["lead"]
+    lead = decrypt_letter(drafted(decided(OutcomeKind.DISMISSED, case).case))["lead"]
     assert ("第76条第1項の規定による" in lead, lead.count("条")) == (True, 1)

@@ -9,21 +9,21 @@ from django.urls import reverse
 from disclosures import upgrading
 from disclosures.decisions.services.documents import Found
 from disclosures.execution import sheets
-from disclosures.execution.plans import Plan
+from disclosures.execution.handover_plans import Plan
 from disclosures.letters import values
-from disclosures.letters.cautions import warnings_of
-from disclosures.letters.gaps import gaps_of
+from disclosures.letters.letter_warnings import warnings_of
+from disclosures.letters.notified_values import told_by
 from disclosures.letters.services.drafts import redraft_letter
-from disclosures.letters.services.texts import words_of
-from disclosures.letters.told import told_by
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.letters.validation import validation_errors
 from disclosures.models import FeeSchedule, LetterKind
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.services.approvals import Standing, submit_paper
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.approvals import ApprovalState, submit_paper
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.printing import sheets as printed
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited, issued, text, ward
 from tests.disclosures.standing import again
@@ -89,11 +89,11 @@ def send(office, letter, **fields):
 
 
 def cautions(letter):
-    return "".join(warnings_of(letter, words_of(letter)))
+    return "".join(warnings_of(letter, decrypt_letter(letter)))
 
 
 def as_of_an_earlier_release(letter):
-    words = {name: part for name, part in words_of(letter).items() if name not in (values.VALUES, values.LINES)}
+    words = {name: part for name, part in decrypt_letter(letter).items() if name not in (values.VALUES, values.LINES)}
     letter.seal(words=json.dumps(words))
     return letter.save_as(SYSTEM, action="edit_letter")
 
@@ -186,11 +186,11 @@ def test_a_third_party_is_told_no_day_that_is_not_stored(office):
     heard(case)
     letter = edited(drafted(again(notified(case).case), LetterKind.THIRD_PARTY_TOLD, paper_day=ON))
     send(office, letter, text_execute_on="令和6年7月10日以降")
-    assert [gap.field for gap in gaps_of(letter, words_of(letter))] == ["text_execute_on"]
+    assert [gap.field for gap in validation_errors(letter, decrypt_letter(letter))] == ["text_execute_on"]
     with rolled_back():
         assert told_by(edited(letter, execute_on="R6.7.11")).execute_on == date(2024, 7, 11)
     send(office, letter, value_execute_on="7/10")
-    assert (gaps_of(letter, words_of(letter)), told_by(letter).execute_on) == ([], date(2024, 7, 10))
+    assert (validation_errors(letter, decrypt_letter(letter)), told_by(letter).execute_on) == ([], date(2024, 7, 10))
 
 
 def test_a_postage_that_an_earlier_letter_does_not_yield_is_asked_for(office):
@@ -213,4 +213,4 @@ def test_naming_the_blanks_voids_no_approval(office):
     read_and_approve(dispatch, on=desk.TODAY, actor=people.head)
     upgrading.name_layout_blanks()
     letter.refresh_from_db()
-    assert (letter.stage, Standing.of(kinds.of(dispatch), letter).is_void) == ("approved", False)
+    assert (letter.stage, ApprovalState.of(kinds.of(dispatch), letter).is_void) == ("approved", False)

@@ -9,18 +9,18 @@ from django.urls import reverse
 
 from disclosures.cases.services.rows import WrongDay
 from disclosures.kinds import RequestKind
-from disclosures.letters.services import drafts, errors, issues
+from disclosures.letters.services import drafts, errors, issuance
 from disclosures.letters.services.drafts import HEAD
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterKind, OutcomeKind
 from nerima_core.dispatches.errors import NoLongerDraft
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import IssuedIsFrozen, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.client import Client
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received, terms
@@ -90,22 +90,22 @@ def test_the_last_day_to_apply_follows_the_day_on_the_paper(letter):
 def test_of_two_who_edit_the_second_is_told(letter):
     edited(letter)
     with pytest.raises(StaleEdit):
-        issues.issue_letter(letter, lock=0, on=LATER, actor=SYSTEM)
+        issuance.issue_letter(letter, lock=0, on=LATER, actor=SYSTEM)
 
 
 def test_a_letter_with_words_left_to_fill_or_without_its_reason_stays(rows):
     letter = drafted(decided(OutcomeKind.REFUSED, rows["asked"], reason="").case)
     with pytest.raises(errors.Incomplete, match="開示しない理由"):
-        issues.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
+        issuance.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
     letter = edited(letter, appeal="")
     with pytest.raises(errors.Incomplete, match="この決定に不服があるとき"):
-        issues.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
+        issuance.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
 
 
 def test_nothing_goes_out_on_a_day_to_come(letter):
     letter = edited(letter)
     with pytest.raises(WrongDay):
-        issues.issue_letter(letter, lock=letter.lock, on=TOLD_ON - timedelta(days=1), actor=SYSTEM)
+        issuance.issue_letter(letter, lock=letter.lock, on=TOLD_ON - timedelta(days=1), actor=SYSTEM)
 
 
 @pytest.mark.parametrize(
@@ -136,7 +136,7 @@ def test_a_day_other_than_the_registered_one_is_refused_and_nothing_changes(rows
     case = on_the_way(LetterKind.EXTENSION, case=rows["asked"])
     letter = edited(drafted(case, LetterKind.EXTENSION, TOLD_ON + timedelta(days=1)))
     with pytest.raises(errors.OtherDay, match="令和6年6月25日に通知した"):
-        issues.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
+        issuance.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
     assert Letter.objects.get(pk=letter.pk).status == PaperStatus.DRAFT
 
 
@@ -144,7 +144,7 @@ def test_what_went_out_never_changes_and_reprints_word_for_word(letter, office):
     letter = issued(letter)
     url = reverse("print_letter", args=[letter.case_id, letter.pk])
     first = office.get(url)
-    for service in (drafts.edit_letter, drafts.drop_letter, issues.issue_letter):
+    for service in (drafts.edit_letter, drafts.drop_letter, issuance.issue_letter):
         given = {"edit_letter": {"number": "", "paper_day": TOLD_ON, "head": {}, "texts": {}, "lock": letter.lock}}
         given["issue_letter"] = {"lock": letter.lock, "on": LATER}
         with pytest.raises(NoLongerDraft):
@@ -235,13 +235,13 @@ def test_the_forms_of_requests_print_blank_and_filled(office, case):
 
 
 def test_the_words_are_whole_without_their_layout(letter):
-    words = words_of(letter)
+    words = decrypt_letter(letter)
     assert set(words) >= {"title", "form_label", "seal", "sections", *HEAD}
     assert json.loads(json.dumps(words)) == words
 
 
 def test_a_partial_correction_is_told_as_such():
     terms(RequestKind.CORRECTION)
-    words = words_of(drafted(decided(OutcomeKind.PARTLY_ACCEPTED, case=asked("correction")).case))
+    words = decrypt_letter(drafted(decided(OutcomeKind.PARTLY_ACCEPTED, case=asked("correction")).case))
     assert words["title"] == "保有個人情報一部訂正決定通知書"
     assert "一部訂正をすることを決定した" in words["lead"]

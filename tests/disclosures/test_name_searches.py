@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from disclosures.cases.services.erasing import erase_request
 from disclosures.models import Look, NameSearch
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.signin.keeping import sent_fields
 from tests.disclosures.dump import whole_database

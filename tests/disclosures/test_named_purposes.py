@@ -3,16 +3,16 @@
 import pytest
 
 from disclosures.decisions.services.documents import Found
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.models import Letter
-from tests.disclosures.test_desk import BLANKS, SUBMIT, _office, answered_request, desk, named, press  # noqa: F401
+from tests.disclosures.test_case_page import BLANKS, SUBMIT, _office, answered_request, desk, named, press  # noqa: F401
 
 pytestmark = pytest.mark.django_db
 
 
 def printed_purpose():
     return next(
-        section["text"] for section in words_of(Letter.objects.get())["sections"] if section["key"] == "purpose"
+        section["text"] for section in decrypt_letter(Letter.objects.get())["sections"] if section["key"] == "purpose"
     )
 
 

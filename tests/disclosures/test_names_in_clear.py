@@ -14,9 +14,9 @@ from disclosures.cases.services.erasing import erase_request
 from disclosures.models import Look, RecipientNotice
 from disclosures.requesters.services.names import left_in_trail, names_somebody, pattern_of, refuse_names
 from disclosures.requesters.services.people import look_at_requester, unlock_requester
-from nerima_core.history import verifying
+from nerima_core.history import verification
 from nerima_core.history.links import Link
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, SavedList
 from nerima_core.organization.saved_lists import save_list
 from oversight.audits.trail import indexing
@@ -111,7 +111,7 @@ def test_purposes_and_saved_searches_end_with_the_request():
     assert ("龍之介" in whole_database(), [row.name for row in SavedList.objects.all()]) == (False, ["2"])
     assert [row.case for row in auditor.get(page, {"q": "龍之介"}).context["rows"]] == [other]
     assert len(auditor.get(page, {"what": "names"}).context["rows"]) == 3
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []
 
 
 @pytest.mark.both_engines

@@ -6,14 +6,14 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from disclosures.letters.gaps import gaps_of
-from disclosures.letters.services.texts import words_of
-from disclosures.letters.told import told_by
-from nerima_core.dispatches.services.afterwards import record_sending
+from disclosures.letters.notified_values import told_by
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.letters.validation import validation_errors
+from nerima_core.dispatches.services.after_issue import record_sending
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.disclosures.pages import desk_form
-from tests.disclosures.test_desk import BLANKS, SUBMIT, answered_request, office, press
+from tests.disclosures.test_case_page import BLANKS, SUBMIT, answered_request, office, press
 from tests.dispatches.desk import TODAY, browser, dispatch_of
 from tests.printing.papers import fold, text_of
 from tests.wards import shared
@@ -99,4 +99,4 @@ def test_a_letter_does_not_grant_a_wished_day_that_has_passed(desk, let_pass):
     assert press(browser(desk.people.clerk), case).status_code == 422
     letter = case.letters.get()
     letter.paper_day = day(7)
-    assert "希望する日を経過" in str(gaps_of(letter, words_of(letter)))
+    assert "希望する日を経過" in str(validation_errors(letter, decrypt_letter(letter)))

@@ -11,20 +11,20 @@ from disclosures.appeals import searches
 from disclosures.appeals.agents import Agent
 from disclosures.appeals.services import course, hearing, reversals
 from disclosures.appeals.services.parties import edit_party_agent, notify_party
-from disclosures.cases.holders import Holders
+from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.cases.services.closing import close_request
 from disclosures.decisions.services.deciding import Particulars
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import answer_referral
-from disclosures.letters.services.issues import issue_letter
-from disclosures.letters.services.texts import words_of as letter_words
-from disclosures.letters.sources import changes_of
+from disclosures.letters.fact_snapshots import changes_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter as letter_words
+from disclosures.letters.services.issuance import issue_letter
 from disclosures.models import Appeal, DisclosureRequest, EventKind, FeeSchedule, LetterKind, OutcomeKind, Ruling
-from disclosures.redaction.parts import basis_of
+from disclosures.redaction.withheld_parts import basis_of
 from disclosures.statistics.breakdowns import breakdowns
 from nerima_core.dispatches.models import Mode
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.home.inbox import inbox_of
@@ -235,7 +235,7 @@ def test_a_document_that_is_found_after_a_quashed_absence_is_decided_and_handed_
     case = again(case)
     document = case.documents.get()
     assert [part.text for part in basis_of(document).parts] == ["相談に同席した人の氏名"]
-    assert Holders(case).documents(appeal.outcome) == []
+    assert ResponsibleOrgans(case).documents(appeal.outcome) == []
     letter = drafted(case, paper_day=TODAY, appeal=appeal)
     assert text(letter, "documents") == "1｜相談メモ｜6枚"
     assert "裁決に基づき" in letter_words(letter)["lead"]

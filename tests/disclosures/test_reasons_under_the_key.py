@@ -14,10 +14,10 @@ from disclosures.models import DisclosureRequest, Look, Outcome, OutcomeKind, Re
 from disclosures.models.requests import AboutRequest
 from disclosures.redaction.services.originals import attach_original
 from disclosures.requesters.services.people import look_at_requester
-from nerima_core.history import bulk, keyed_texts, verifying
+from nerima_core.history import bulk, encrypted_texts, verification
 from nerima_core.history.links import Link
 from nerima_core.history.sealed import STAND_IN
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import evidence, indexing
@@ -62,7 +62,7 @@ def test_the_reason_for_removing_an_original_is_read_until_the_erasure():
     def readable():
         found = listed(auditor.get(reverse("change_list"), {"reason": TRACE}))
         pages = [auditor.get(reverse("change_list"), asked).text for asked in ({}, {"export": "csv-utf8"})]
-        assert keyed_texts.PREFIX not in "".join(pages)
+        assert encrypted_texts.PREFIX not in "".join(pages)
         return [len(found) == 1, *(TRACE in page for page in (*pages, recorded(auditor, original)))]
 
     assert (readable(), TRACE in whole_database()) == ([True] * 4, False)
@@ -70,7 +70,7 @@ def test_the_reason_for_removing_an_original_is_read_until_the_erasure():
     case = erased(closed(again(document.case)))
     assert (readable(), TRACE in whole_database(), case.erasure.remains) == ([False] * 4, False, "")
     assert original.history.latest().history_change_reason == STAND_IN
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []
 
 
 def test_a_reason_in_a_column_is_read_like_any_text_and_a_later_save_does_not_change_it():
@@ -101,7 +101,7 @@ def test_a_second_click_finds_the_row_with_the_same_reason_and_its_link_does_not
 
 def test_the_ciphertext_of_a_name_does_not_open_as_a_reason():
     case, department = received(), DepartmentFactory()
-    pasted = f"{keyed_texts.PREFIX}{case.key_id}:{case.identity.name}"
+    pasted = f"{encrypted_texts.PREFIX}{case.key_id}:{case.identity.name}"
     department.save_as(SYSTEM, action="edit_organization", reason=pasted)
     assert department.history.latest().history_change_reason == STAND_IN
 
@@ -135,4 +135,4 @@ def test_an_earlier_releases_text_stays_in_the_signed_history_alone_and_the_cert
     assert [one["record"] for one in IndexedChange.objects.values() if TRACE in str(one)] == [other.pk]
     named = "「延長の理由」「提供先の取消しの理由」「目的」「通知しない理由」は、暗号化の対象となる前に入力されたため"
     assert named in erasure.values(case.erasure)["texts"]
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []

@@ -13,7 +13,7 @@ from disclosures.decisions.services.deciding import notify_outcome
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Proves
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.client import token_in
 from tests.disclosures.dump import whole_database

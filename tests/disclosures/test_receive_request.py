@@ -14,7 +14,7 @@ from disclosures.requesters.services.people import NotProven, Proof, edit_reques
 from nerima_core.common.regime import Regime
 from nerima_core.history.casekeys import CaseKeyErased
 from nerima_core.history.errors import ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.dump import whole_database

@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from disclosures.redaction import copies
-from disclosures.redaction.services import redacting
+from disclosures.redaction.services import upload_checks
 from nerima_core.files import private
 from nerima_core.files.errors import FileRefused, TooIntricate
 from nerima_core.files.storage import store
@@ -44,12 +44,12 @@ def key(office):
 def slow(monkeypatch):
     """No check ends within a request's time."""
 
-    def examine(name, *args, plain=redacting.examine, seconds=0, **options):
+    def examine(name, *args, plain=upload_checks.examine, seconds=0, **options):
         if seconds:
             raise TooIntricate(name)
         return plain(name, *args, **options)
 
-    for module in (redacting, copies):
+    for module in (upload_checks, copies):
         monkeypatch.setattr(module, "examine", examine)
 
 

@@ -10,7 +10,7 @@ from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import AlreadyAnswered, answer_referral, remove_referral, return_referral
 from disclosures.models import DisclosureRequest, Referral
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role

@@ -14,7 +14,7 @@ from disclosures.execution.services.recipients import list_recipients, record_re
 from disclosures.kinds import RequestKind
 from disclosures.models import OutcomeKind
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.disclosures.factories import PERSON, RECEIVED_ON, received
 from tests.disclosures.standing import again

@@ -8,7 +8,7 @@ from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.services.extending import extend_request, notify_mass
 from disclosures.deadlines.services.reminding import remind_request_ends
 from disclosures.models import RequestStatus
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted

@@ -9,7 +9,7 @@ from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.hearing import record_appeal_event
 from disclosures.appeals.services.parties import notify_party
 from disclosures.models import EventKind
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.disclosures.steps import ON, notified
 from tests.organization.factories import person

@@ -20,7 +20,7 @@ from disclosures.models import (
 from disclosures.statistics.behind import Figure, requests_behind
 from disclosures.statistics.breakdowns import breakdowns
 from disclosures.statistics.comparing import Cell
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor

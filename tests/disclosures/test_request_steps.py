@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from disclosures.cases.services.closing import NotFinished, close_request
 from disclosures.cases.steps import steps_of
-from disclosures.cases.steps.waits import present_wait
+from disclosures.cases.steps.pending_events import present_wait
 from disclosures.deadlines.services.corrections import ask_request_correction, settle_request_correction
 from disclosures.deadlines.services.extending import extend_request
 from disclosures.decisions.services.deciding import Particulars
@@ -17,11 +17,11 @@ from disclosures.execution.recipients import Recipient
 from disclosures.execution.services.recipients import list_recipients, tell_recipient
 from disclosures.models import Intake, Letter, LetterKind, OutcomeKind, RequestStatus
 from disclosures.tasks import verb_of
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.permissions.disclosures import DISCLOSURES
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from tests.disclosures.factories import received
 from tests.disclosures.letters import LATER, drafted, issued, text, ward
 from tests.disclosures.pages import whole_page
@@ -57,7 +57,7 @@ def steps(case, on=ON):
 
 
 def next_step(case, on=ON):
-    step = current(steps(case, on))
+    step = current_step(steps(case, on))
     if again(case).status == RequestStatus.OPEN:
         office = User.objects.filter(assignments__role=Role.OFFICE).first() or person(Role.OFFICE)
         listed = {task.url: task.verb for task in groups(office, on, "requests")[0].rows}
@@ -72,7 +72,7 @@ def note(case, title, on=ON):
 
 def send(case, on=ON):
     """Draft the next step's letter by its button, and issue it."""
-    button = current(steps(case, on)).button
+    button = current_step(steps(case, on)).button
     response = signed_in(Role.OFFICE).post(button.url, button.fields)
     letter = Letter.objects.latest("pk")
     assert response["Location"] == f"{case.get_absolute_url()}?letter={letter.pk}"

@@ -7,12 +7,12 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from disclosures.appeals.decisions import Part, changes, in_force
-from disclosures.appeals.figures import results_after_appeal
-from disclosures.appeals.proceedings import lateness
+from disclosures.appeals.current_decision import DecryptedPart, changes, decision_in_force
+from disclosures.appeals.procedure_warnings import lateness
 from disclosures.appeals.rules import objectors
 from disclosures.appeals.services import course, hearing, reversals
 from disclosures.appeals.services.parties import Person
+from disclosures.appeals.statistics import results_after_appeal
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import awaited_executions, close_request, reopen_request
 from disclosures.deadlines.services.extending import extend_request, notify_mass
@@ -23,8 +23,8 @@ from disclosures.decisions.services.revisions import abandon_revision, revise_ou
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import recipients, third_parties
 from disclosures.kinds import RequestKind
-from disclosures.letters.cautions import warnings_of
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.letter_warnings import warnings_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.models import Appeal, Outcome, OutcomeKind, Proves, RequestStatus, Revision, TermPolicy
 from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss
@@ -32,11 +32,11 @@ from disclosures.statistics.breakdowns import breakdowns
 from disclosures.statistics.reading import figures_of
 from nerima_core.common.regime import Regime
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.services.afterwards import cancel_dispatch
+from nerima_core.dispatches.services.after_issue import cancel_dispatch
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, received, reference, requester_kind, terms
 from tests.disclosures.pages import tab, whole_page
@@ -108,7 +108,7 @@ def test_a_change_has_its_own_day_reason_letter_and_advice_and_the_first_stays_i
     )
     second = case.outcomes.last()
     letter = sent(second)
-    words = words_of(letter)
+    words = decrypt_letter(letter)
     assert words["title"] == "保有個人情報開示決定通知書（変更決定）"
     assert words["lead"].startswith(
         "令和6年6月13日付けの「部分開示」の決定（令和6年6月13日付け6総第1号で通知）を変更し、"
@@ -136,7 +136,7 @@ def test_a_posted_decision_is_not_erased_but_revoked_by_a_notice(first, office):
     assert office.post(url("remove_outcome", first), {"reason": "誤り"}).status_code == 422
     case = again(revised(first, Revision.REVOCATION))
     assert "通知していない決定があります" in refusals(case)
-    words = words_of(sent(case.outcomes.last()))
+    words = decrypt_letter(sent(case.outcomes.last()))
     assert "6総第1号で通知）を、令和6年7月13日に職権により取り消した" in words["lead"]
     assert [one["key"] for one in words["sections"]] == ["subject", "revision", "appeal", "contact"]
     for step, why in (
@@ -163,7 +163,7 @@ def test_a_posted_decision_is_not_erased_but_revoked_by_a_notice(first, office):
     with refused(ValidationError, "令和6年7月13日以後"):
         steps.decided(case, REFUSED, reason="理由", decided_on=ON, on=LATE)
     anew = steps.decided(case, REFUSED, reason="理由", decided_on=LATE, on=LATE)
-    assert "6総第1号で通知）を職権により取り消したので、改めて、" in words_of(sent(anew))["lead"]
+    assert "6総第1号で通知）を職権により取り消したので、改めて、" in decrypt_letter(sent(anew))["lead"]
     assert (counted(), "期限後の決定" in whole_page(office, case)) == (before, False)
 
 
@@ -200,7 +200,7 @@ def test_a_revocation_has_its_letter_for_other_kinds_and_under_the_ordinance():
     for kind, day in ((RequestKind.CORRECTION, RECEIVED_ON), (RequestKind.STOP_USE, letters.ORDINANCE)):
         outcome = letters.decided(OutcomeKind.DECLINED, letters.asked(kind, day))
         notify_outcome(outcome, notified_on=outcome.decided_on, **BY)
-        words = words_of(sent(revised(outcome, Revision.REVOCATION).outcomes.last()))
+        words = decrypt_letter(sent(revised(outcome, Revision.REVOCATION).outcomes.last()))
         assert words["title"] == f"{kind.label}に対する決定の取消通知書"
 
 
@@ -220,12 +220,12 @@ def test_a_document_found_after_the_closing_gets_a_further_decision(first):
     steps.answered(referral, Found(TITLE, 3, [name_withheld()]), Found("電話の記録", 1), on=LATE)
     second = steps.decided(case, decided_on=LATE, on=LATE)
     letter = sent(second)
-    assert "6総第1号で通知）に追加して、" in words_of(letter)["lead"]
+    assert "6総第1号で通知）に追加して、" in decrypt_letter(letter)["lead"]
     assert letters.text(letter, "documents") == "1｜電話の記録｜1枚"
     assert "令和6年8月13日までに" in letters.text(letter, "application")
     assert list(case.executions.standing()) == [execution]
     steps.executed(second, on=LATE, paid_on=LATE)
-    assert (in_force(fresh(first)).discloses, counted()) == (True, before)
+    assert (decision_in_force(fresh(first)).discloses, counted()) == (True, before)
     assert close_request(case, retention_years=5, **BY)
 
 
@@ -343,7 +343,10 @@ def test_the_papers_of_an_appeal_do_not_argue_for_a_part_that_was_opened_since(f
         open_the_view()
         defend("氏名は第三者の情報である。")
         consultation = drafted("consultation")
-        assert (opened in letters.text(consultation, "reason"), "率直" in str(words_of(consultation))) == (True, False)
+        assert (opened in letters.text(consultation, "reason"), "率直" in str(decrypt_letter(consultation))) == (
+            True,
+            False,
+        )
         assert "氏名は第三者の情報である。" in letters.text(consultation, "why")
         course.consult_appeal(appeal, consulted_on=LATE, number="1", **BY)
         assert letters.text(ruling("rejected"), "defence").endswith("氏名は第三者の情報である。")
@@ -357,7 +360,7 @@ def test_the_papers_of_an_appeal_do_not_argue_for_a_part_that_was_opened_since(f
             argued = letters.text(letter, "defence")
             assert ("所見" in argued, steps.REASON in argued, TO_FILL in argued) == (False, True, False)
             assert letters.text(letter, "later").endswith(opened)
-            assert any("転記していません" in one for one in warnings_of(letter, words_of(letter)))
+            assert any("転記していません" in one for one in warnings_of(letter, decrypt_letter(letter)))
 
 
 def test_a_change_after_a_ruling_starts_from_the_decision_that_followed_it(first):
@@ -365,7 +368,7 @@ def test_a_change_after_a_ruling_starts_from_the_decision_that_followed_it(first
     with refused(DomainError, "裁決に基づく決定"):
         revised(first)
     document = first.documents.get()
-    withheld = [Part(document, "電話番号", ground(), "理由")]
+    withheld = [DecryptedPart(document, "電話番号", ground(), "理由")]
     hearing.redecide_appeal(appeal, kind=PARTIAL, decided_on=LATE, notified_on=LATE, withheld=withheld, reason="", **BY)
     before = changes(Appeal.objects.get())
     revised(first)

@@ -8,14 +8,14 @@ from django.urls import reverse
 
 from disclosures.appeals.services.parties import Person, add_party
 from disclosures.decisions.services.documents import Found
-from disclosures.execution.plans import Plan
-from disclosures.letters.services.issues import issue_letter, set_day
+from disclosures.execution.handover_plans import Plan
+from disclosures.letters.services.issuance import issue_letter, set_day
 from disclosures.models import Appeal, FeeSchedule, LetterKind, PartyRole
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.printing import parts
+from nerima_core.printing import layout_parts
 from nerima_core.printing.models import SheetLayout
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import LATER, drafted, edited, issued, row, text, ward
@@ -43,9 +43,9 @@ def reworded(text):
 def reword_every_layout():
     for layout in SheetLayout.objects.filter(code__startswith="letter-"):
         mapping = layout.as_mapping()
-        texts = parts.texts_of(mapping)
+        texts = layout_parts.texts_of(mapping)
         phrases = [path for path in texts if path[-1] in ("lead", "text") or path[1:2] == ("texts",)]
-        layout.wording = parts.with_texts(mapping, {path: reworded(texts[path]) for path in phrases})["wording"]
+        layout.wording = layout_parts.with_texts(mapping, {path: reworded(texts[path]) for path in phrases})["wording"]
         layout.save_as(SYSTEM, action="edit_reference")
 
 

@@ -17,10 +17,10 @@ from disclosures.execution.services.executing import earliest
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.models import LetterKind, PartyRole, Ruling
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from tests.disclosures.factories import received
 from tests.disclosures.letters import LATER, drafted, issued, text, ward
 from tests.disclosures.pages import desk_form
@@ -72,7 +72,11 @@ def test_a_stay_forbids_the_disclosure_is_told_and_keeps_the_right_to_the_copies
     with refused(DomainError, match="執行停止中"):
         executed(w.outcome, on=STAYED + 60 * DAY)
     step = execution_step(w)
-    assert (step.button, "執行停止中" in step.note, current(steps(w)).title) == (None, True, "執行停止の通知（請求者）")
+    assert (step.button, "執行停止中" in step.note, current_step(steps(w)).title) == (
+        None,
+        True,
+        "執行停止の通知（請求者）",
+    )
     notice = page(issued(drafted(again(w.case), LetterKind.STAY, STAYED)))
     assert ("回復できない損害" in notice, "不服法人" in notice) == (True, False)
     ruled(w.appeal, Ruling.REJECTED, RULED)

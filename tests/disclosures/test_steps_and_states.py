@@ -14,7 +14,7 @@ from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import recipients, third_parties
 from disclosures.models import OutcomeKind, RequestStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from tests.disclosures.factories import received
 from tests.disclosures.steps import ON, TITLE, answered, asked, decided, executed, heard, name_withheld, notified, paid

@@ -13,7 +13,7 @@ from disclosures.deadlines.services.extending import extend_request
 from disclosures.kinds import RequestKind
 from disclosures.models import TermPolicy
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.edit_effects import Unconfirmed
 from nerima_core.organization.models import Role
 from tests.disclosures.factories import received, terms

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from disclosures.appeals.decisions import Part
+from disclosures.appeals.current_decision import DecryptedPart
 from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.cases.services.closing import NotFinished, close_request
@@ -16,11 +16,11 @@ from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.letters.defaults import earlier_purpose
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import LetterKind, OutcomeKind, Ruling
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.permissions import RULES
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from tests.disclosures.factories import SUBJECT, ground, received
 from tests.disclosures.letters import LATER, drafted, edited, issued, text, ward
 from tests.disclosures.pages import whole_page
@@ -52,7 +52,7 @@ def found(*documents, **given):
 
 
 def lead(case, day):
-    return current(steps_of(again(case), RULES, day))
+    return current_step(steps_of(again(case), RULES, day))
 
 
 def partly_withheld():
@@ -109,7 +109,7 @@ def test_the_department_hears_of_the_appeal_and_both_pages_list_the_parts_in_for
     assert listed() == ("同席者の氏名",)
     ruled(appeal, Ruling.PARTLY_UPHELD, ON)
     assert listed() == ("作成しないで",)
-    parts = [Part(case.documents.get(), "同席者の姓", ground(), REASON)]
+    parts = [DecryptedPart(case.documents.get(), "同席者の姓", ground(), REASON)]
     redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=ON, withheld=parts, **BY)
     assert listed() == ("同席者の姓",)
     told = Notice.objects.filter(user=people[1], url=referral.get_absolute_url(), text__contains="について、")

@@ -5,21 +5,21 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 
+from disclosures.cases.current_subject import present_subject
 from disclosures.cases.services.closing import close_request
-from disclosures.cases.wording import present_subject
 from disclosures.deadlines.services import corrections, extending
 from disclosures.deadlines.terms import NoticeTooLate, WrongExtensionDays
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services.recipients import list_recipients
 from disclosures.letters.paper_kind import LETTERS
-from disclosures.letters.services import texts
+from disclosures.letters.services import encrypted_texts
 from disclosures.models import LetterKind, OutcomeKind, RequestStatus
 from disclosures.statistics.reading import bases_of
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, received
 from tests.disclosures.letters import LATER, drafted, edited, issued, text, unfilled_labels, ward
 from tests.disclosures.pages import desk_form, whole_page
@@ -117,7 +117,10 @@ def test_a_partial_correction_names_both_parts_and_each_recipient_is_told_what_w
     case = correction(information="納付の記録")
     decided(case, OutcomeKind.PARTLY_ACCEPTED, reason="電話のメモは、事実と認められるため。")
     notice = drafted(again(case), paper_day=ON)
-    assert unfilled_labels(texts.words_of(notice)) == ["請求に応じる部分およびその内容", "請求に応じない部分"]
+    assert unfilled_labels(encrypted_texts.decrypt_letter(notice)) == [
+        "請求に応じる部分およびその内容",
+        "請求に応じない部分",
+    ]
     issued(edited(notice, granted="納付日を5月1日に訂正する。", declined="電話のメモ"))
     remedied(again(case), ON + DAY)
     list_recipients(case, recipients=[Recipient("東京都知事"), Recipient("見本市長")], actor=SYSTEM)

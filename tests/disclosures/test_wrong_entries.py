@@ -16,20 +16,20 @@ from disclosures.deadlines.services.corrections import ask_request_correction
 from disclosures.deadlines.services.extending import extend_request
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.services.third_parties import ask_third_party
-from disclosures.letters.services import drafts, texts
-from disclosures.letters.sources import changes_of
+from disclosures.letters.fact_snapshots import changes_of
+from disclosures.letters.services import drafts, encrypted_texts
 from disclosures.models import DisclosureRequest, LetterKind, Mark, OriginalPage, OutcomeKind, Requester
 from disclosures.redaction import storage
 from disclosures.requesters.services.people import look_at_requester
 from disclosures.statistics.reading import figures_of
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.dispatches.services.afterwards import cancel_dispatch
-from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services.after_issue import cancel_dispatch
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.files.models import StoredFile
-from nerima_core.history import verifying
+from nerima_core.history import verification
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role, SavedList
 from nerima_core.organization.saved_lists import save_list
@@ -94,7 +94,7 @@ def test_all_that_has_not_left_goes_with_it_and_the_trail_still_reads(office):
     original = storage.keep(storage.ORIGINAL, case.documents.get(), b"%PDF", SYSTEM)
     decided(case, OutcomeKind.PARTIAL)
     draft = letters.drafted(again(case))
-    letter = letters.issued(draft, particulars=Particulars(), on=draft.paper_day)
+    letter = letters.issued(draft, particulars=IssueDetails(), on=draft.paper_day)
     with refused(DomainError, "通知書等1件"):
         strike_out_request(case, **WHY, **BY)
     cancel_dispatch(dispatch_of(letter), **WHY, **BY)
@@ -107,7 +107,7 @@ def test_all_that_has_not_left_goes_with_it_and_the_trail_still_reads(office):
     assert again(first).opened("subject")
     assert "受付は取り消されました" in str(list(Notice.objects.filter(user=clerk).values()))
     assert not groups(clerk, ON)
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []
     auditor = signed_in(Role.AUDITOR)
     indexing.complete()
     assert case.number in auditor.get(reverse("change_list"), WHY | {"who": "システム"}).text
@@ -209,8 +209,8 @@ def test_a_corrected_address_outdates_the_drafts_to_that_person(office):
             assert office.post(url, {"address": "新町2-2"}).status_code == 303
             assert boxes(office, url)["address"] == "新町2-2"
             draft.refresh_from_db()
-            assert "宛先の住所" in [one.label for one in changes_of(draft, texts.words_of(draft))]
+            assert "宛先の住所" in [one.label for one in changes_of(draft, encrypted_texts.decrypt_letter(draft))]
             redrafted = drafts.redraft_letter(draft, actor=SYSTEM)
-            assert texts.words_of(redrafted)["to_address"] == "新町2-2"
+            assert encrypted_texts.decrypt_letter(redrafted)["to_address"] == "新町2-2"
     with refused(DomainError, "請求者を表示"):
         edit_address(case.appeal_parties.get(role="requester"), address="新町2-2", actor=SYSTEM)

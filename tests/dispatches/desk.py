@@ -6,8 +6,8 @@ from django.utils import timezone
 
 from nerima_core.dispatches.models import ApprovalPolicy, Dispatch, Mode
 from nerima_core.dispatches.services.approvals import approve_dispatch, bundle_digest, submit_paper
-from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
 from tests.client import Client
 from tests.home import dashboards
@@ -50,7 +50,7 @@ def has_left(paper, on=TODAY, **typed):
     """Return the particulars of a draft that has left: on its date, or on `on` if it was approved after that date."""
     dispatch = dispatch_of(paper)
     is_approved_later = dispatch and dispatch.approved_on and dispatch.approved_on > paper.paper_day
-    return Particulars(**{"sent_on": on if is_approved_later else paper.paper_day} | typed)
+    return IssueDetails(**{"sent_on": on if is_approved_later else paper.paper_day} | typed)
 
 
 def browser(user):

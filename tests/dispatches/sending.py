@@ -1,7 +1,7 @@
 """What follows the issue of a paper, as steps of any case's state machine."""
 
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.dispatches.services import afterwards
+from nerima_core.dispatches.services import after_issue
 from tests.courses import step
 
 WHY = "誤りのため"
@@ -17,16 +17,16 @@ class Sending:
 
     @step(dispatches, lambda row: row.is_in_force and not row.sent_on, weight=3)
     def record_sending(self, dispatch):
-        afterwards.record_sending(dispatch, sent_on=self.by["on"], way="letter", **self.by)
+        after_issue.record_sending(dispatch, sent_on=self.by["on"], way="letter", **self.by)
 
     @step(dispatches, lambda row: row.is_in_force and row.sent_on)
     def revoke_sending(self, dispatch):
-        afterwards.revoke_sending(dispatch, reason=WHY, **self.by)
+        after_issue.revoke_sending(dispatch, reason=WHY, **self.by)
 
     @step(dispatches, lambda row: row.is_in_force)
     def correct_dispatch(self, dispatch):
-        afterwards.correct_dispatch(dispatch, **self.by)
+        after_issue.correct_dispatch(dispatch, **self.by)
 
     @step(dispatches, lambda row: row.is_in_force)
     def cancel_dispatch(self, dispatch):
-        afterwards.cancel_dispatch(dispatch, reason=WHY, **self.by)
+        after_issue.cancel_dispatch(dispatch, reason=WHY, **self.by)

@@ -16,18 +16,18 @@ from councils.minutes.services.minutes import publish_minutes, send_minutes, set
 from councils.models import BlockKind
 from councils.papers.services import require_distributable
 from disclosures.decisions.services.deciding import withdraw_request
-from disclosures.letters.services.issues import issue_letter
+from disclosures.letters.services.issuance import issue_letter
 from incidents.models import StatementKind
 from incidents.statements.services import issue_statement
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.errors import NotApproved
 from nerima_core.dispatches.models import Dispatch, Mode
-from nerima_core.dispatches.services.afterwards import correct_dispatch
-from nerima_core.dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
+from nerima_core.dispatches.services.after_issue import correct_dispatch
+from nerima_core.dispatches.services.approvals import ApprovalState, lapse_if_changed, submit_paper
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import REFRESH, FactsChanged
+from nerima_core.history.fact_snapshots import REFRESH, FactsChanged
 from nerima_core.history.page_tokens import FIELD
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Succession
 from nerima_privacy.home.inbox import inbox_of
 from nerima_privacy.reports.models import AnnualReport
@@ -169,7 +169,7 @@ def test_no_kind_is_issued_when_its_addressee_has_changed_after_the_approval(des
     """What has no addressee changes in a fact that it prints. The button takes it, and a new approval is needed."""
     one, clerk = PAPERS[kind.code](), browser(desk.clerk)
     dispatch = approve(kind.code, one.row, desk, one.options)
-    assert Standing.of(kind, kind.get(dispatch.row)).is_approved
+    assert ApprovalState.of(kind, kind.get(dispatch.row)).is_approved
     one.change()
     with refused(FactsChanged, one.label):
         one.issue(kind.get(dispatch.row))
@@ -182,7 +182,7 @@ def test_no_kind_is_issued_when_its_addressee_has_changed_after_the_approval(des
         assert clerk.get(kind.url(dispatch, route))["Location"] == kind.url(dispatch), route
     assert clerk.post(button).status_code == 303
     row = one.row.case.letters.get(status="draft") if kind.code == "letter" else kind.get(dispatch.row)
-    assert not Standing.of(kind, row).changes
+    assert not ApprovalState.of(kind, row).changes
     if kind.code == "minutes":
         assert row.members.endswith(f"欠席：{one.row.members.split('、')[0]}")
         row = settle_minutes(send_minutes(row, actor=SYSTEM), actor=SYSTEM)
@@ -232,7 +232,7 @@ def test_an_annual_report_names_the_cells_that_changed(desk):
     case, report = received(statements.KNOWN), annual_report()
     approve("annual-report", report.row, desk, report.options)
     withdraw_request(case, withdrawn_on=statements.KNOWN, **BY)
-    found = Standing.of(kinds.get("annual-report"), report.row).changes
+    found = ApprovalState.of(kinds.get("annual-report"), report.row).changes
     assert "1" in {one.after for one in found if "取下げ" in one.label}
 
 

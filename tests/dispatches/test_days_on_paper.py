@@ -12,8 +12,8 @@ from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch, Mode
 from nerima_core.dispatches.services.approvals import mark_recorded
-from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.reports.models import AnnualReport
 from tests.audits import test_audit_papers as audit_papers
@@ -81,7 +81,7 @@ def test_the_page_of_issue_asks_about_a_day_long_past():
 def test_a_correction_asks_once_and_keeps_the_day_of_the_typing_while_the_day_stays():
     choose(Mode.RECORDED)
     secretary = person(Role.SECRETARIAT)
-    convene_meeting(meeting(), actor=secretary, particulars=Particulars(approved_on=TODAY, approver="総務部長"))
+    convene_meeting(meeting(), actor=secretary, particulars=IssueDetails(approved_on=TODAY, approver="総務部長"))
     dispatch = Dispatch.objects.get()
     assert dispatch.approval_typed_on is None
     client, url = browser(secretary), reverse("record_approval", args=[dispatch.pk])

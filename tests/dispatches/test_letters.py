@@ -10,22 +10,27 @@ from disclosures.cases.services.closing import unfinished
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.deciding import remove_outcome
 from disclosures.letters.services.drafts import drop_letter, redraft_letter
-from disclosures.letters.services.issues import issue_letter
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.letters.services.issuance import issue_letter
 from disclosures.models import Letter, Look
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.errors import NotApproved, NotApprover, OtherStage
 from nerima_core.dispatches.models import Dispatch, Mode
-from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending, revoke_sending
+from nerima_core.dispatches.services.after_issue import (
+    cancel_dispatch,
+    correct_dispatch,
+    record_sending,
+    revoke_sending,
+)
 from nerima_core.dispatches.services.approvals import approve_dispatch, return_dispatch, withdraw_dispatch
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.organization.services import assign
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from tests.disclosures.dump import whole_database
 from tests.disclosures.letters import decided, drafted, edited, ward
 from tests.disclosures.steps import executed
@@ -76,7 +81,7 @@ def notified_on(letter):
 
 
 def lead(letter):
-    return current(steps_of(Letter.objects.get(pk=letter.pk).case, RULES, TODAY))
+    return current_step(steps_of(Letter.objects.get(pk=letter.pk).case, RULES, TODAY))
 
 
 def page(route, letter):
@@ -162,7 +167,7 @@ def test_the_head_reads_the_case_with_a_logged_look_and_returns_the_letter_from_
     assert clerk.post(page("issue_letter", letter), form).status_code == 422
     assert clerk.post(page("issue_letter", letter), form | {"submit_for_approval": "1"}).status_code == 303
     (task,) = tasks(desk.head, "papers_to_approve")
-    assert words_of(letter)["to_name"] in head.get(task.url).text
+    assert decrypt_letter(letter)["to_name"] in head.get(task.url).text
     assert Look.objects.filter(user=desk.head, case=letter.case).exists()
     for url in (letter.case.get_absolute_url(), letter.get_absolute_url(), reverse("dispatch_list")):
         assert head.get(url).status_code == 200
@@ -229,11 +234,11 @@ def test_the_person_is_notified_when_the_sending_is_recorded_and_that_can_be_cor
 
 def test_a_correction_names_the_letter_and_leaves_its_day(desk):
     old = issue(desk.letter)
-    dispatch, words, on = dispatch_of(old), words_of(old), old.paper_day + timedelta(4)
+    dispatch, words, on = dispatch_of(old), decrypt_letter(old), old.paper_day + timedelta(4)
     new = correct_dispatch(dispatch, on=on, actor=desk.clerk)
     assert correct_dispatch(dispatch, **BY) == new
     new = edited(redraft_letter(new, actor=SYSTEM), number="6総第2号")
-    assert words_of(new)["lead"].count("付け6総第1号の書面に誤り") == 1
+    assert decrypt_letter(new)["lead"].count("付け6総第1号の書面に誤り") == 1
     with rolled_back():
         new.seal(words=new.opened("words").replace("6総第1号", ""))
         new.save_as(SYSTEM, action="edit_letter")
@@ -241,7 +246,7 @@ def test_a_correction_names_the_letter_and_leaves_its_day(desk):
             issue(new)
     new = issue(Letter.objects.get(pk=new.pk))
     assert (old.stage, new.stage, new.paper_day, notified_on(old)) == ("replaced", "sent", on, old.paper_day)
-    assert words_of(Letter.objects.get(pk=old.pk)) == words
+    assert decrypt_letter(Letter.objects.get(pk=old.pk)) == words
     cancel_dispatch(dispatch_of(new), reason="訂正は不要", **BY)
     assert (old.stage, notified_on(old)) == ("sent", old.paper_day)
 

@@ -14,17 +14,17 @@ from incidents.models import Incident, Statement, StatementKind
 from incidents.statements.services import issue_statement
 from nerima_core.dispatches.errors import NotApproved, NotApprover
 from nerima_core.dispatches.models import Dispatch, Mode
-from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_return, record_sending
+from nerima_core.dispatches.services.after_issue import cancel_dispatch, correct_dispatch, record_return, record_sending
 from nerima_core.dispatches.services.approvals import (
     record_approval,
     return_dispatch,
     submit_dispatch,
     submit_paper,
 )
-from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.files.services import content_of
-from nerima_core.history.facts import FactsChanged
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.fact_snapshots import FactsChanged
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.municipality import organ_name
@@ -145,7 +145,7 @@ def test_an_audit_paper_is_approved_within_the_audit(desk):
     with rolled_back():
         choose(Mode.RECORDED)
         with refused(ValidationError, "監査対象"):
-            audit_papers.issued(paper, particulars=Particulars(approved_on=paper.paper_day, approver="住宅課長"))
+            audit_papers.issued(paper, particulars=IssueDetails(approved_on=paper.paper_day, approver="住宅課長"))
     assert approve_on_the_page(auditor).status_code == 303
     assert audit_papers.issued(paper, on=TODAY).stage == "sent"
 

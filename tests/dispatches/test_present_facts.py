@@ -16,23 +16,23 @@ from disclosures.cases.steps import steps_of
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.services.extending import extend_request
 from disclosures.decisions.services.deciding import notify_outcome, withdraw_request
-from disclosures.letters.cautions import warnings_of
 from disclosures.letters.facts import apply_by
-from disclosures.letters.gaps import why_outdated
+from disclosures.letters.letter_warnings import warnings_of
 from disclosures.letters.services.drafts import edit_letter, redraft_letter
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.services.errors import Incomplete
-from disclosures.letters.services.issues import issue_letter
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.issuance import issue_letter
+from disclosures.letters.validation import why_outdated
 from disclosures.models import DisclosureRequest, Letter, LetterKind, OutcomeKind
 from disclosures.requesters.services.people import edit_requester, person_of
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.errors import NotApproved
 from nerima_core.dispatches.models import Mode
-from nerima_core.dispatches.services.afterwards import correct_dispatch
+from nerima_core.dispatches.services.after_issue import correct_dispatch
 from nerima_core.dispatches.services.approvals import lapse_changed
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import Fact, FactsChanged, changes, snapshot
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.fact_snapshots import Fact, FactsChanged, changes, snapshot
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Ward
 from registry.records.models import Partner
@@ -116,7 +116,7 @@ def test_a_move_after_the_approval_stops_the_letter_until_it_takes_the_new_addre
     assert (old.stage, lapses(desk.head), lapses(desk.clerk)) == ("lapsed", 1, 1)
     assert clerk.post(url("redraft_letter", old)).status_code == 303
     new = old.case.letters.get(status="draft")
-    assert (words_of(new)["to_address"], text(new, "purpose"), new.number) == (NEW, "健康相談のため", old.number)
+    assert (decrypt_letter(new)["to_address"], text(new, "purpose"), new.number) == (NEW, "健康相談のため", old.number)
     with refused(NotApproved):
         issue(new)
     approved(new, desk)
@@ -166,7 +166,7 @@ def test_a_rewritten_section_keeps_its_words_and_takes_the_new_fact(desk):
 
 def test_a_draft_of_an_earlier_release_is_stale_only_where_it_proves_it(desk):
     letter = Letter.objects.get(pk=desk.letter.pk)
-    words = {name: value for name, value in words_of(letter).items() if name not in ("facts", "fixed")}
+    words = {name: value for name, value in decrypt_letter(letter).items() if name not in ("facts", "fixed")}
     letter.seal(words=json.dumps(words))
     approved(letter.save_as(SYSTEM, action="edit_letter"), desk)
     with rolled_back():
@@ -182,7 +182,7 @@ def test_an_issued_letter_stays_and_warns_of_a_move_until_it_is_sent(desk):
     moved(letter.case)
     assert f"現在：{NEW}" in clerk.get(letter.get_absolute_url()).text
     assert clerk.get(url("print_address", letter)).status_code == 303
-    assert NEW not in str(words_of(Letter.objects.get(pk=letter.pk)))
+    assert NEW not in str(decrypt_letter(Letter.objects.get(pk=letter.pk)))
     sending = reverse("record_sending", args=[letter.dispatch_key])
     page, form = clerk.get(sending).text, {"sent_on": str(TODAY), "way": "letter"}
     assert ("宛先の住所が変わりました" in page, NEW in page) == (True, False)
@@ -358,7 +358,7 @@ def test_a_correction_mends_a_slip_and_adds_no_document(desk):
     with refused(Incomplete, "開示する保有個人情報"):
         issue(new)
     new = edited(new, documents=listed.replace("受付票", "受付票の写し"), corrected=["documents"])
-    assert "誤記の訂正に限って" in "".join(warnings_of(new, words_of(new)))
+    assert "誤記の訂正に限って" in "".join(warnings_of(new, decrypt_letter(new)))
     assert issue(new).stage == "sent"
 
 
@@ -366,7 +366,7 @@ def test_a_correction_cannot_change_the_decision(desk):
     choose(Mode.NONE)
     old = issue(edited(drafted(decided().case)))
     new = edited(correct_dispatch(dispatch_of(old), on=old.paper_day + 2 * DAY, actor=desk.clerk), number="6総第2号")
-    lead, withheld = words_of(new)["lead"], text(new, "withheld")
+    lead, withheld = decrypt_letter(new)["lead"], text(new, "withheld")
     for label, head, texts in [
         ("前文", {"lead": lead.replace("一部を開示", "全部を開示")}, {}),
         ("この決定の対象", {}, {"part": "催告の記録5枚も開示します"}),
@@ -391,7 +391,7 @@ def test_an_appellant_who_moved_after_the_closing_gets_the_letters_at_the_new_ad
     assert clerk.post(page, form).status_code == 422
     assert clerk.post(page, form | {"address": NEW}).status_code == 303
     letter = drafted(DisclosureRequest.objects.get(pk=case.pk), LetterKind.DEFENCE, TODAY)
-    words = words_of(letter)
+    words = decrypt_letter(letter)
     assert (words["to_postcode"], words["to_address"], NEW in text(letter, "appellant")) == ("100-0000", NEW, True)
     moved(case, address="再転居町1-1")
     assert "宛先の住所" in why_outdated(letter, words)

@@ -16,11 +16,11 @@ from nerima_core.files.forms import Upload
 from nerima_core.files.models import StoredFile
 from nerima_core.files.services import content_of
 from nerima_core.files.storage import place_of, store
-from nerima_core.history import verifying
+from nerima_core.history import verification
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.casekeys import CaseKeyErased
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.paper_approvals import PaperApproval, PaperApprovalMissing
 from nerima_core.organization.rules import NotPermitted
@@ -354,7 +354,7 @@ def test_what_is_decided_is_gone_for_good_and_the_trail_is_whole(clerk, head, fi
         again(case).opened("subject")
     found = {(item.document, item.kind): (item.status, item.files, item.texts > 0) for item in disposal.items.all()}
     assert found == {(proposal.pk, "proposal"): ("disposed", 2, False), (case.pk, "request"): ("disposed", 0, True)}
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []
     with pytest.raises(NotPermitted):
         decide(disposal, head)
 

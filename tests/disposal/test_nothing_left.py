@@ -17,10 +17,10 @@ from django.utils import timezone
 from incidents.models import Statement, StatementKind
 from incidents.statements import services as statements
 from nerima_core.files.services import raw_content
-from nerima_core.history import verifying
+from nerima_core.history import verification
 from nerima_core.history.errors import DomainError
 from nerima_core.history.links import Link
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, SavedList
 from nerima_core.signin import buffering
 from nerima_core.signin.models import FormBuffer
@@ -142,7 +142,7 @@ def test_the_name_is_typed_everywhere_and_found_nowhere_afterwards(client, offic
     assert naming({"database": whole_database().encode()}) == []
     assert naming(exported(tmp_path / "after.zip", "--open-sealed")) == []
     assert naming(backed_up(tmp_path)) == []
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []
     assert "訴訟のため" not in whole_database()
     assert [row.name for row in SavedList.objects.all()] == ["残る条件"]
     assert [row.typed for row in FormBuffer.objects.all()] == ["別の文"]

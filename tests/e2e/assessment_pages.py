@@ -4,8 +4,8 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from nerima_core.common.protection import Level
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.assessment_rules import AssessmentLevel
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Assignment
 from oversight.assessments.models import Occasion
 from oversight.assessments.services.keeping import look_at_assessment
@@ -19,7 +19,7 @@ def assessments():
     department = Assignment.objects.get(user__username="shuno-tanto").department
     row, bare = work(department, name="特別区民税・都民税の徴収に関する事務"), work(department, name="新しい事務")
     counted(row, 320_000, 120, on=today - timedelta(days=30))
-    past = assessed(row, Level.ALL, published_on=today - timedelta(days=1700))
+    past = assessed(row, AssessmentLevel.ALL, published_on=today - timedelta(days=1700))
     running = with_sheet(started(row, occasion=Occasion.RENEWAL, judged_on=today, on=today), on=today)
     figure, look = row.figures.first(), _looked(row, today)
     office, clerk = "kokai-tanto", "shuno-tanto"

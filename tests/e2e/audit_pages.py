@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
-from nerima_core.history.verifying import CHANGED
+from nerima_core.history.verification import CHANGED
 from oversight.audits.models import AuditItem, AuditPaper, TrailCheck, TrainingKind
 from oversight.audits.services.findings import add_finding, confirm_improvement, report_improvement
 from oversight.audits.services.papers import draft_audit_paper

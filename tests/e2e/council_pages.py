@@ -27,7 +27,7 @@ from incidents.timeline.chronicle_reading import read
 from incidents.timeline.services import edit_timeline
 from nerima_core.common.wareki import PartialDate
 from nerima_core.files.gate.exposures import list_exposures
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department
 from registry.records.proposals.services.conditions import fulfil_conditions
 from registry.records.proposals.services.settling import decide_proposal
@@ -40,7 +40,7 @@ from tests.e2e.page import Page
 from tests.files.gate.uploads import distributed_without_gate, outside
 from tests.incidents.factories import answered, known, reported, spread
 from tests.incidents.factories import confirmed as confirmed_account
-from tests.incidents.test_plain_incident import plain
+from tests.incidents.test_simple_cases import plain
 from tests.records.factories import accepted, carry_on, withdrawn
 
 

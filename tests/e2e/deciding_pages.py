@@ -10,7 +10,7 @@ from disclosures.execution.services.applications import record_application
 from disclosures.execution.services.payments import record_payment
 from disclosures.execution.services.recipients import list_recipients
 from disclosures.models import OutcomeKind
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department
 from tests.disclosures.factories import received
 from tests.disclosures.steps import (

@@ -1,10 +1,10 @@
 """決裁・発出 in every state that a page shows."""
 
-from disclosures.letters.services.issues import issue_letter
+from disclosures.letters.services.issuance import issue_letter
 from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.services.approvals import submit_paper
-from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.history.write_context import SYSTEM
 from tests.councils.sittings import sitting
 from tests.disclosures.letters import decided, drafted, edited
 from tests.dispatches.desk import TODAY, choose, dispatch_of
@@ -18,7 +18,7 @@ def dispatches():
     """A letter that waits for the head, one that was sent, and minutes to publish; the setting is "none" again."""
     waiting, sent = (edited(drafted(decided().case), number=f"見本第{number}号") for number in (901, 902))
     choose(Mode.RECORDED)
-    recorded = Particulars(sent_on=sent.paper_day, approved_on=sent.paper_day, approver="情報公開課長")
+    recorded = IssueDetails(sent_on=sent.paper_day, approved_on=sent.paper_day, approver="情報公開課長")
     sent = issue_letter(sent, lock=sent.lock, particulars=recorded, on=TODAY, actor=SYSTEM)
     choose()
     asked = submit_paper(waiting.PAPER_KIND, waiting, on=TODAY, actor=person("kokai-tanto"))

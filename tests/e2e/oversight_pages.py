@@ -3,9 +3,9 @@
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
+from nerima_privacy.reports.commission_visits import services as visits
 from nerima_privacy.reports.models import MatterKind
-from nerima_privacy.reports.visits import services as visits
 from oversight.audits.rotation.services import plan_rotation
 from oversight.complaints import services as complaints
 from registry.activities.models import CollectingForm

@@ -18,17 +18,17 @@ from nerima_core.exchange import registers
 from nerima_core.exchange.applying import check_run
 from nerima_core.exchange.services import begin_import
 from nerima_core.files import scanning
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Job
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.models import Assignment, Department, OrganizationChange, User
-from nerima_core.organization.moves.plans import Line
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.saved_lists import save_list
 from nerima_core.organization.services import add_department
-from registry.activities.copies import queries
-from registry.activities.copies.services import update_entries
+from nerima_core.organization.staff_moves.plans import StaffMoveLine
+from registry.activities.entry_updates import queries
+from registry.activities.entry_updates.services import update_entries
 from registry.activities.models import ActivityVersion
 from registry.activities.scans import SCANS as ACTIVITY_SCANS
 from registry.activities.transfers.services import transfer_activity
@@ -39,8 +39,8 @@ from registry.filing.plan_changes import services as plans
 from registry.filing.procedure import transitions
 from registry.filing.timeline import Plan
 from registry.records.contracts.services.supervision import add_supervision
-from registry.records.importing.businesses import Business
-from registry.records.importing.services.completing import complete_record
+from registry.records.importing.activity_lookup import ActivityReference
+from registry.records.importing.services.completion import complete_record
 from registry.records.models import (
     LinkageVersion,
     OutOfPurposeUseVersion,
@@ -235,8 +235,8 @@ EXCUSED = {
     "save_list": "answers a POST and leads to the list",
     "remove_saved_list": "answers a POST and leads to the list",
     "repeat_request": "answers a POST with the form of receive_request: tests/disclosures/test_receive_page.py",
-    "advance_incident": "answers a POST; its form stands on the desk: tests/incidents/test_desk.py",
-    "advance_request": "answers a POST; its form stands on the desk: tests/disclosures/test_desk.py",
+    "advance_incident": "answers a POST; its form stands on the desk: tests/incidents/test_case_page.py",
+    "advance_request": "answers a POST; its form stands on the desk: tests/disclosures/test_case_page.py",
     "answer_first_questions": "answers a POST; its form is that of a new municipality: test_small_town.py",
     "edit_requester": "answers a POST; its form stands on the page of a look: tests/disclosures/test_requester_page.py",
     "edit_complainant": "as edit_requester: tests/complaints/test_complaints.py",
@@ -362,7 +362,7 @@ def coming_changes(beside, user):
             actor=SYSTEM, kind="section", name="見本課", parent=beside.parent, valid_from=date(2098, 4, 1)
         )
         (new,) = reorganize([old], [NewDepartment("見本第二課", beside.parent)], **entered)
-        preview_and_move([Line(user, new, "head", keeps=True)], **entered)
+        preview_and_move([StaffMoveLine(user, new, "head", keeps=True)], **entered)
     return OrganizationChange.objects.pending(date(2098, 4, 1))
 
 
@@ -399,7 +399,9 @@ def activities():
         reason="見本",
         actor=SYSTEM,
     )
-    (left,) = migrated(LINKAGE, department=ended.department, business=Business(ended.activity_id, ended.name)).records()
+    (left,) = migrated(
+        LINKAGE, department=ended.department, business=ActivityReference(ended.activity_id, ended.name)
+    ).records()
     withdrawn = transitions.withdraw(activity_draft("還付に関する業務", "submitted"), reason="見本", actor=SYSTEM)
     corrections = ["correct_activity", "correct_collecting_forms", "correct_activity_day", "undo_activity_registration"]
     return [

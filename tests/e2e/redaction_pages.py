@@ -1,6 +1,6 @@
 """写しの作成: a document that is being blacked out, and one whose copy waits for its check."""
 
-from disclosures.redaction.drafts import Draft
+from disclosures.redaction.copy_status import Draft
 from nerima_core.organization.models import Department, User
 from tests.disclosures.redaction.records import a_document, finished, submitted, with_original
 from tests.e2e.page import Page

@@ -1,7 +1,7 @@
 """Every page of the yearly report and of the correspondence, in a state in which somebody can open it."""
 
 from nerima_core.history.conflicts import Difference
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.public.site.services import record_site_upload
 from nerima_privacy.reports.services.errata import publish_errata
 from tests.e2e.page import Page

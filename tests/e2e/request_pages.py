@@ -8,7 +8,7 @@ from disclosures.cases.services.erasing import erase_request
 from disclosures.deadlines.services.extending import extend_request
 from disclosures.requesters.services.deaths import record_death
 from disclosures.requesters.services.notes import add_case_note
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.disclosures.factories import received
 from tests.disclosures.standing import closed, decided
 from tests.disclosures.test_ask_request_correction import asked

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from oversight.safeguards.models import CourseAttendance, Designation
 from oversight.safeguards.services import self_checks
 from tests.e2e.drafts import person

@@ -4,7 +4,7 @@ from allauth.mfa.models import Authenticator
 from allauth.mfa.recovery_codes.internal.auth import RecoveryCodes
 
 from nerima_core.history import casekeys
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.access_changes import request_factor_removal
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import add_user, assign

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from councils.agenda import agenda
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.e2e.councils import a_meeting
 from tests.records.factories import accepted

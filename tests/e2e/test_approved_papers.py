@@ -14,10 +14,10 @@ from incidents.models import Incident
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Department, OrganHead
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
 from tests.e2e.filing import field, heading

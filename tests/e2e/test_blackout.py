@@ -9,7 +9,7 @@ from disclosures.decisions.services.documents import Found
 from disclosures.models import Execution
 from disclosures.redaction.marks import MM, content_of, marks_of
 from nerima_core.files.storage import digest_of
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, User
 from nerima_privacy.home.demo.originals import sample_record
 from tests.disclosures.factories import PERSON, received

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from councils.agenda.services.agenda import put_on_agenda
 from councils.models import BodyKind, Meeting
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.signin.models import FormBuffer
 from tests.councils.sittings import sitting, told
 from tests.e2e.filing import field, heading

@@ -9,7 +9,7 @@ from axe_playwright_python.base import AXE_SCRIPT
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.home.demo import loading
 from nerima_privacy.public.models import PublicPolicy
 from nerima_privacy.public.site import services

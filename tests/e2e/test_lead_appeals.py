@@ -13,9 +13,9 @@ from playwright.sync_api import expect
 from disclosures.cases.services.closing import close_request
 from disclosures.decisions.services.deciding import Particulars
 from disclosures.decisions.services.documents import Found
-from disclosures.letters.services.issues import issue_letter
+from disclosures.letters.services.issuance import issue_letter
 from disclosures.models import ExecutionPolicy, FeeSchedule, OutcomeKind
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited

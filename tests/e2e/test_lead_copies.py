@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from registry.activities.copies import queries
+from registry.activities.entry_updates import queries
 from registry.file_register.models import PublishedState
 from tests.e2e.access import axe_findings
 from tests.e2e.leading import Walk, follow

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from councils.models import Meeting
 from nerima_core.common.wareki import format_date
 from nerima_core.files.services import content_of
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.dispatches.desk import choose
 from tests.e2e.approving import ADDED, WITH_APPROVAL, approve

@@ -15,7 +15,7 @@ from tests.e2e.leading import Walk, follow
 from tests.file_register.factories import registered_file
 from tests.records import factories as made
 from tests.registry.factories import registered_activity
-from tests.registry.test_misfits import notified
+from tests.registry.test_consistency import notified
 
 pytestmark = pytest.mark.sweep
 NAME = "補聴器購入費の助成に関する業務"

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 
 import pytest
 
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.organization.models import Department, User
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory

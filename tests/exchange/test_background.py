@@ -18,7 +18,7 @@ from nerima_core.exchange.models import ImportRun, RunState
 from nerima_core.exchange.registers import get
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import progress
 from nerima_core.notices.models import Job, JobState, Notice
 from nerima_core.organization.models import Role

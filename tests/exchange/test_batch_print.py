@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from nerima_core.exchange import batches
 from nerima_core.files.models import StoredFile
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Job
 from nerima_core.notices.progress import Progress
 from nerima_core.organization.models import Role

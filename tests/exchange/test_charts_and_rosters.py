@@ -8,7 +8,7 @@ import pytest
 from django.core.management import call_command
 
 from nerima_core.exchange.models import RunState
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Assignment, Department, Role, Ward
 from tests.exchange.test_import_register import upload
 from tests.exchange.test_review import QUESTIONS, Page

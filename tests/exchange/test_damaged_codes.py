@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from django.core.management import call_command
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User, Ward
 from nerima_core.organization.services import name_ward
 from tests.exchange.test_plausible_values import checked, held, store

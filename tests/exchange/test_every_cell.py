@@ -10,7 +10,7 @@ from django.core.management import call_command
 from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 
-from nerima_core.common.tables.shapes import column_letter
+from nerima_core.common.tables.datatypes import column_letter
 from tests.exchange.test_reading import book
 from tests.organization.factories import DepartmentFactory
 from tests.wards import shared

@@ -15,13 +15,13 @@ from django import forms
 from django.db import transaction
 
 from nerima_core.common.fields import PartialDateFormField
-from nerima_core.common.rows import RowsFormField
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.row_fields import RowsFormField
+from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.exports import whole
 from nerima_core.exchange.versioned import ID
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import services as activity_services
 from registry.activities.forms import EditActivityForm

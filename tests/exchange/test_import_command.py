@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
-from nerima_core.common.tables.writing import xlsx_bytes
+from nerima_core.common.tables.writer import xlsx_bytes
 from nerima_core.exchange.models import ImportRun, RunState
 from nerima_core.organization.models import Role
 from registry.activities.models import Activity, ActivityVersion

@@ -10,9 +10,9 @@ from django.urls import reverse
 from openpyxl import load_workbook
 
 from nerima_core.common.tables.limits import MAX_BYTES
-from nerima_core.common.tables.writing import xlsx_bytes
+from nerima_core.common.tables.writer import xlsx_bytes
 from nerima_core.exchange.models import ImportRun, RunState
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.life import signs
 from nerima_core.organization.models import Role
 from registry.activities.models import Activity, ActivityVersion

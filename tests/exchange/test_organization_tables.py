@@ -14,7 +14,7 @@ from nerima_core.exchange import importing, registers, services
 from nerima_core.exchange.applying import apply_run, check_run
 from nerima_core.exchange.drafts import Outcome
 from nerima_core.exchange.models import RunState
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.errors import LastAdministrator
 from nerima_core.organization.models import Assignment, Department, Role, User
 from tests.exchange.test_reading import book

@@ -18,7 +18,7 @@ from nerima_core.exchange.options import Options
 from nerima_core.files import examining
 from nerima_core.files.services import content_of
 from nerima_core.files.storage import place_of, store
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_privacy.operations import upgrade
 from tests.common.tables import books

@@ -6,7 +6,7 @@ import pytest
 
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.options import Options
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.councils.factories import BodyRuleFactory
 from tests.exchange.test_reading import CLEAN, HEAD, ROWS, cells, text
 from tests.incidents.factories import IncidentKindFactory

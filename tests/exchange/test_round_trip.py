@@ -8,11 +8,11 @@ from django.db import transaction
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from nerima_core.common.tables.writing import csv_bytes, xlsx_bytes
+from nerima_core.common.tables.writer import csv_bytes, xlsx_bytes
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.drafts import Outcome
 from nerima_core.exchange.lives import Life
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
 from registry.activities.kinds import ItemKind
 from registry.activities.migrating import migrate_activities

@@ -5,7 +5,7 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from nerima_core.files import private
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Job, JobState
 from nerima_core.organization.models import Role
 from tests.client import Client

@@ -7,7 +7,7 @@ import pytest
 
 from nerima_core.exchange import registers
 from nerima_core.exchange.importing import report
-from nerima_core.exchange.importing.headings import Headings
+from nerima_core.exchange.importing.column_mapping import Headings
 from nerima_core.exchange.options import Options
 from tests.exchange.test_reading import NAME, book, cells, text, understood
 

@@ -22,7 +22,7 @@ from django.conf import settings
 from django.db import connection
 from django.urls import reverse_lazy
 
-from nerima_core.history.verifying import verify
+from nerima_core.history.verification import verify
 from nerima_core.notices.models import Job, JobState
 from nerima_core.organization.models import Role
 from oversight.audits.models import TrailCheck

@@ -6,11 +6,11 @@ from django.urls import reverse
 
 from disclosures.models import Appeal, Erasure
 from nerima_core.files.models import KeptPaper
-from nerima_core.history import verifying
+from nerima_core.history import verification
 from nerima_core.history.errors import DomainError
 from nerima_core.notices import jobs
 from nerima_core.notices.models import Job, JobState, Notice
-from registry.activities.copies import views as update_views
+from registry.activities.entry_updates import views as update_views
 from registry.activities.models import EntryUpdate, EntryUpdateStep
 from registry.disposal import views as disposal_views
 from registry.disposal.models import DisposalItem, DisposalStatus, ItemStatus
@@ -25,7 +25,7 @@ from tests.disposal.lists import confirmed_list
 from tests.disposal.test_disposal import ON, one_ran_out
 from tests.faults.workers import empty_queue, kill_amid
 from tests.papers.rows import stored
-from tests.registry.test_copies import NEW, OLD, REASON, file_of, held, move_counter, said, travel, w, waiting
+from tests.registry.test_entry_updates import NEW, OLD, REASON, file_of, held, move_counter, said, travel, w, waiting
 from tests.visiting import Visitor
 
 __all__ = ["travel", "w"]
@@ -74,7 +74,7 @@ def test_a_killed_disposal_goes_on_and_spares_what_came_into_use(client, travel,
     assert (disposal.status, values(disposal)["count"]) == (DisposalStatus.DECIDED, "3件")
     assert head.name in values(disposal)["by"]
     assert KeptPaper.objects.get(sheet="disposal").file
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []
     assert cases[2].number in client.get(disposal.get_absolute_url()).text
     assert "1件あります" in Notice.objects.filter(user=head, text__contains="文書の廃棄").latest("pk").text
     if has_job:
@@ -138,7 +138,7 @@ def test_a_killed_update_goes_on_and_notifies_once(w, killed_update):
     assert counters(w) == [{NEW}] * 3
     assert Job.objects.values_list("state", "done", "message").get() == (JobState.DONE, 3, "3件に反映しました。")
     assert Notice.objects.filter(user=w.clerk, text__contains="反映しました").count() == 1
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []
 
 
 @pytest.mark.sweep
@@ -152,7 +152,7 @@ def test_a_half_finished_update_is_undone_although_the_undo_is_killed_too(w, kil
     assert len(waiting()["窓口の変更"]) == 3
     assert set(Job.objects.values_list("state", flat=True)) == {JobState.DONE}
     assert not EntryUpdateStep.objects.exists()
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []
 
 
 @pytest.mark.sweep

@@ -13,7 +13,7 @@ from django.conf import settings
 from django.db import connection
 
 from nerima_core.history.links import Link
-from nerima_core.history.verifying import verify
+from nerima_core.history.verification import verify
 from nerima_core.organization.models import Role
 from registry.records.models import Partner
 from tests.client import Client

@@ -15,8 +15,8 @@ import pytest
 from django.conf import settings
 from django.urls import reverse
 
-from disclosures.redaction.services.redacting import flatten_copy
-from nerima_core.common import scratch
+from disclosures.redaction.services.upload_checks import flatten_copy
+from nerima_core.common import temp_files
 from nerima_core.files.private import PrivateFolder
 from nerima_core.notices.models import JobState
 from nerima_core.organization.models import Role
@@ -33,7 +33,7 @@ def lying(pattern):
     """What lies in any temporary folder of the application."""
     places = {Path("/dev/shm"), Path(tempfile.gettempdir())}
     with suppress(FileNotFoundError):
-        return [path for place in places for path in place.glob(f"{scratch.PREFIX}*/{pattern}")]
+        return [path for place in places for path in place.glob(f"{temp_files.PREFIX}*/{pattern}")]
     return []
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.registry.conftest import department, sign_in
 from tests.seeds import seed_layouts
 

@@ -5,7 +5,7 @@ import uuid
 from datetime import date
 from typing import Any
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FilePolicy, PersonalFileVersion, PublicEntry, PublishedState

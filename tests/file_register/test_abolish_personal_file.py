@@ -8,7 +8,7 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.file_register.models import PersonalFile, PersonalFileVersion
 from registry.file_register.services.steps import abolish_personal_file, revise_personal_file
 from tests.file_register.factories import STARTS, change_of, changed_file, file_in, token

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register.services.entry_days import correct_entry_days
 from registry.file_register.services.publishing import correct_file_entry

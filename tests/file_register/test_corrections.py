@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.file_register import duties
 from registry.file_register.duties import DutyKind
@@ -17,7 +17,7 @@ from registry.file_register.services.publishing import correct_file_entry, remov
 from registry.file_register.services.steps import abolish_personal_file
 from registry.filing.procedure import transitions
 from registry.filing.procedure.corrections import correct_abolition, correct_day, undo_abolition, undo_registration
-from registry.filing.procedure.undo_effects import BuiltUpon
+from registry.filing.procedure.undo_effects import UndoBlocked
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import STARTS, changed_file, counted, published, registered_file
 from tests.home.dashboards import tasks
@@ -79,7 +79,7 @@ def test_a_published_change_that_is_undone_and_edited_stays_as_published_until_c
 
 
 def test_a_published_file_is_neither_unregistered_nor_begun_after_its_publication(version):
-    with refused(BuiltUpon, "先に消除を記録"):
+    with refused(UndoBlocked, "先に消除を記録"):
         undo_registration(version, **WHY)
     with refused(ValidationError, "先に公表日を訂正"):
         correct_day(version, on=LATER, **WHY)

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.history.errors import ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register.models import FileCount
 from registry.file_register.services.counting import correct_file_count, count_personal_file

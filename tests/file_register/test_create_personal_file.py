@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register.models import PersonalFile

@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.file_register import duties
 from registry.file_register.duties import DutyKind
 from registry.file_register.models import PersonalFileVersion, PublishedState

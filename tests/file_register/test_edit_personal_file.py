@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from registry.file_register.services.drafting import edit_personal_file
 from tests.file_register.factories import file_draft, file_in, form_data

@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.options import Options
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing import sheets
 from nerima_core.web.sheets import sheet_html
 from registry.file_register import sheets as file_entry

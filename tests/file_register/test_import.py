@@ -8,7 +8,7 @@ from tablib import Dataset
 from nerima_core.exchange import registers
 from nerima_core.exchange.drafts import Outcome
 from nerima_core.exchange.lives import Life
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.services import name_ward
 from registry.file_register.migrating import PUBLISHED, migrate_files
 from registry.file_register.models import FileCount, PersonalFile, PersonalFileVersion

@@ -10,7 +10,7 @@ from lxml import html
 
 from incidents.models import LeakPolicy
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import choose_modules, name_ward
 from registry.activities import sheets

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.file_register.models import PublishedState
 from registry.file_register.services.publishing import correct_file_entry, remove_file_entry
 from tests.file_register.factories import STARTS, changed_file, published, registered_file

@@ -8,7 +8,7 @@ from django.utils import timezone
 from lxml import html
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.services import name_ward
 from registry.activities import services as activities

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.filing.procedure import transitions
 from tests.file_register.factories import file_draft, submitted_file

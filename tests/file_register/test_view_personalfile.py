@@ -8,7 +8,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.file_register.services.steps import abolish_personal_file
 from tests.audits.sheet_history.pages import HistoryPage
 from tests.file_register.factories import change_of, changed_file, counted, file_in, published, registered_file

@@ -11,7 +11,7 @@ from nerima_core.files.bucket import BucketStorage
 from nerima_core.files.errors import ContentChanged, StoreAway
 from nerima_core.files.kinds import FileType
 from nerima_core.files.storage import place_of
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.operations.health.parts import parts
 from tests import buckets

@@ -11,7 +11,7 @@ from django.utils import timezone
 from nerima_core.files import services
 from nerima_core.files.kinds import MEGABYTE, FileType
 from nerima_core.files.storage import place_of, store
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.files.conftest import SAMPLES, pdf

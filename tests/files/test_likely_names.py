@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from nerima_core.files.blackout import lexicon
 from nerima_core.files.likely_names import find_names
+from nerima_core.files.redaction_engine import lexicon
 
 pytestmark = pytest.mark.django_db
 

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from nerima_core.common.tables.archives import OLE
-from nerima_core.common.tables.reading import read_book
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.reader import read_book
 from nerima_core.files import purposes
 from nerima_core.files.errors import FileRefused
 from nerima_core.files.examining import examine

@@ -10,7 +10,7 @@ import pikepdf
 import pytest
 from pikepdf import Dictionary, Name
 
-from nerima_core.common import scratch
+from nerima_core.common import temp_files
 from nerima_core.files.redaction.findings import Hidden
 from tests.files.hiding import (
     BOX,
@@ -28,7 +28,7 @@ from tests.files.hiding import (
     outlined,
 )
 from tests.files.test_redaction import WORDS, changed, pdf, run, written
-from tests.files.test_redaction_accounting import kinds
+from tests.files.test_unused_objects import kinds
 
 pytestmark = pytest.mark.filterwarnings("ignore:This document has")  # fields that no AcroForm lists
 
@@ -291,5 +291,5 @@ def test_the_command_offers_the_copy_where_it_cannot_judge_and_writes_nothing_el
     assert run(source, "--flatten", copy)[1] == 0
     assert kinds(written()) == []
     assert made
-    assert [folder for folder in made if scratch.PREFIX not in folder or os.path.exists(folder)] == []
+    assert [folder for folder in made if temp_files.PREFIX not in folder or os.path.exists(folder)] == []
     assert (set(tmp_path.iterdir()), copy.read_bytes()[:5]) == ({source, copy}, b"%PDF-")

@@ -8,7 +8,7 @@ from PIL import Image, ImageDraw, ImageFont
 from nerima_core.files.redaction.findings import Hidden
 from nerima_core.printing.glyphs import find_font
 from tests.files.test_redaction import changed, pdf
-from tests.files.test_redaction_accounting import kinds
+from tests.files.test_unused_objects import kinds
 
 LINE = "<p style=\"margin: 0; position: absolute; left: 18pt; top: 18pt; font: 12pt/1 'BIZ UDGothic'\">{}</p>"
 LEFT, TOP, EM = 72 + 3 * 48, 72, 48  # dots at 288 dpi: the place behind 「氏名　」

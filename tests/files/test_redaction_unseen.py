@@ -9,7 +9,7 @@ from PIL import Image, ImageDraw
 from nerima_core.files.errors import TooIntricate
 from nerima_core.files.redaction import examine
 from nerima_core.files.redaction.findings import Hidden
-from nerima_core.printing import imprint
+from nerima_core.printing import document_info
 from nerima_core.printing import pdf as printing
 from tests.files.test_redaction import BLACK, NAME, WORDS, annotated, changed, kinds, pdf, picture, written
 from tests.printing.test_pdf import two_forms
@@ -192,7 +192,7 @@ def test_the_wards_own_sheets_hide_nothing():
 
 
 def test_a_person_as_the_author_of_an_own_sheet_is_found():
-    with imprint.using(author="見本　花子"):
+    with document_info.using(author="見本　花子"):
         content = printing.render(two_forms()[:1], title="記録票")
     assert kinds(content) == [Hidden.METADATA]
 

@@ -15,7 +15,7 @@ from nerima_core.files.errors import FileRefused
 from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.history.errors import ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.rules import NotPermitted

@@ -14,7 +14,7 @@ from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.files.storage import digest_of, place_of
 from nerima_core.files.storage import store as storage
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from tests.files.conftest import SAMPLES, pdf

@@ -10,7 +10,7 @@ from django.utils import timezone
 from nerima_core.files import services
 from nerima_core.files.kinds import FileType
 from nerima_core.files.storage import digest_of, place_of, store
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.files.conftest import SAMPLES
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("true_clock", "own_store")]

@@ -12,8 +12,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import QueryDict
 from django.urls import reverse
 
-from nerima_core.common.forms import WardForm
-from nerima_core.common.rows import Column, RowsFormField
+from nerima_core.common.forms import ProjectForm
+from nerima_core.common.row_fields import Column, RowsFormField
 from nerima_core.common.tables import budget
 from nerima_core.files.errors import TooLarge
 from nerima_core.files.kinds import MEGABYTE
@@ -127,7 +127,7 @@ def test_no_refusal_says_too_large_without_a_number():
 
 
 def test_rows_over_the_limit_stay_in_the_form():
-    class Table(WardForm):
+    class Table(ProjectForm):
         rows = RowsFormField(label="再委託", columns=[Column("name", "名称")])
 
     form = Table(QueryDict(urlencode({"rows.name": [f"見本{number}社" for number in range(60)]}, doseq=True)))

@@ -11,10 +11,10 @@ from django.utils import timezone
 
 from councils.models import Meeting
 from incidents.models import Spread, Statement
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.signin.models import SharedNote
-from nerima_core.web.editing import FormStep
+from nerima_core.web.service_views import FormStep
 from nerima_privacy.reports.models import CommissionMatter
 from registry.activities.models import Activity
 from registry.file_register.models import PersonalFile

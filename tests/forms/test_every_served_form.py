@@ -13,7 +13,7 @@ from django.http import QueryDict
 from django.utils import timezone
 from simple_history.signals import post_create_historical_record
 
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization.models import User
 from tests.e2e import pages
 from tests.ending import end_transaction
@@ -53,7 +53,7 @@ WARNS = """([number, name]) => {
 def _ward(django_db_setup, django_db_blocker, playwright):
     """Playwright starts first, because Django has another connection while its loop runs."""
     with standing_ward("nerima", django_db_blocker), pytest.MonkeyPatch.context() as patched:
-        patched.setattr(Memo, "get", without_memo)
+        patched.setattr(ResultCache, "get", without_memo)
         yield
     with django_db_blocker.unblock():
         connection.close()

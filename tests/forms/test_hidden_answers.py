@@ -5,12 +5,12 @@ from django.urls import reverse
 
 from disclosures.letters.paper_kind import LETTERS
 from disclosures.models import Phrase
-from nerima_core.dispatches.omissions import plain_text
+from nerima_core.dispatches.layout_omissions import plain_text
 from nerima_core.organization.models import Role
-from nerima_core.printing.prose.filling import TO_FILL
-from nerima_core.web.conditional import ConditionalForm
+from nerima_core.printing.prose.placeholders import TO_FILL
+from nerima_core.web.conditional_forms import ConditionalForm
 from tests.disclosures.factories import ground, reference
-from tests.disclosures.test_desk import BLANKS, SUBMIT, office, press
+from tests.disclosures.test_case_page import BLANKS, SUBMIT, office, press
 from tests.forms.served import Served, form_at, is_text
 from tests.organization.factories import person
 from tests.visiting import Page, Visitor, _choices

@@ -4,14 +4,14 @@ import pytest
 from django.apps import apps
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
 from registry.filing.procedure import transitions
 from registry.records.models import RenewalBatch
 from tests.forms.served import form_at
 from tests.incidents.desk_user import officer_with_policy
-from tests.incidents.test_plain_incident import plain
+from tests.incidents.test_simple_cases import plain
 from tests.organization.factories import person
 from tests.records import test_renewals as renewals
 from tests.records.contracts import requested

@@ -5,14 +5,14 @@ from django.urls import reverse
 
 from councils.agenda.lawful import POINT_GROUNDS
 from councils.agenda.services.agenda import add_item
-from councils.agenda.services.points import consult_on_point
+from councils.agenda.services.consultation_points import consult_on_point
 from councils.minutes.drafting import ward_side_of
 from councils.minutes.services.minutes import begin_minutes
 from councils.models import Consultation
 from disclosures.models import Phrase
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from tests.councils.test_points import POINT, reported_filing
+from tests.councils.test_consultation_points import POINT, reported_filing
 from tests.disclosures.factories import ground, reference
 from tests.forms.served import came_back, form_at
 from tests.organization.factories import person

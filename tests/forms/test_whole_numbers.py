@@ -6,10 +6,10 @@ from django.core.exceptions import ValidationError
 
 from disclosures.decisions.forms.documents import sheet_count
 from incidents.cases.forms.counts import CountField
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 
 
-class NumbersForm(WardForm):
+class NumbersForm(ProjectForm):
     persons = CountField("対象の人数")
     width = forms.FloatField(required=False)
 

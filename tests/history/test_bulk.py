@@ -6,7 +6,7 @@ from django.db import IntegrityError
 from nerima_core.history import bulk
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.signals import rows_written
-from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.organization.models import Department, DepartmentKind
 from tests.organization.factories import OrganFactory, UserFactory
 

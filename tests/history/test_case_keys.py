@@ -13,7 +13,7 @@ from django.test.utils import isolate_apps
 
 from nerima_core.history.casekeys import CaseKey, CaseKeyErased, WardKeyMissing
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 
 pytestmark = [pytest.mark.both_engines, pytest.mark.quick]
 

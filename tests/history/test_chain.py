@@ -13,12 +13,12 @@ from django.core.management import call_command
 from django.db import DatabaseError, OperationalError, connection, transaction
 
 from nerima_core.common.wareki import parse
-from nerima_core.history import chain, signing, triggers, verifying
+from nerima_core.history import chain, signing, triggers, verification
 from nerima_core.history.anchors import Anchor, NotAnAnchor, is_in_chain
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.links import Link
-from nerima_core.history.verifying import verify
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.verification import verify
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department
 from tests.ending import end_transaction
 from tests.organization.factories import DivisionFactory, OrganFactory
@@ -120,7 +120,7 @@ def test_the_database_refuses_to_change_the_trail(organs, statement):
 def test_a_changed_row_is_named(organs):
     row = last_row()
     tamper(f"UPDATE {TRAIL} SET actor_name = '別人' WHERE history_id = {row}")
-    assert faults() == [(TRAIL, row, verifying.CHANGED)]
+    assert faults() == [(TRAIL, row, verification.CHANGED)]
 
 
 def test_a_deleted_row_is_named(organs):
@@ -129,7 +129,7 @@ def test_a_deleted_row_is_named(organs):
     organs[0].save_as(SYSTEM, action="edit_organization", reason="名称の変更")
     end_transaction()
     tamper(f"DELETE FROM {TRAIL} WHERE history_id = {first.history_id}")
-    assert faults() == [(TRAIL, first.history_id, verifying.DELETED)]
+    assert faults() == [(TRAIL, first.history_id, verification.DELETED)]
 
 
 def test_an_inserted_row_is_named(organs):
@@ -139,7 +139,7 @@ def test_an_inserted_row_is_named(organs):
         f"INSERT INTO {TRAIL} (history_id, {columns}) "
         f"SELECT {row + 1000}, {columns} FROM {TRAIL} WHERE history_id = {row}"
     )
-    assert faults() == [(TRAIL, row + 1000, verifying.INSERTED)]
+    assert faults() == [(TRAIL, row + 1000, verification.INSERTED)]
 
 
 def test_rows_that_changed_places_are_named(organs):
@@ -149,13 +149,13 @@ def test_rows_that_changed_places_are_named(organs):
         f"UPDATE {TRAIL} SET history_id = {first} WHERE history_id = {last}",
         f"UPDATE {TRAIL} SET history_id = {last} WHERE history_id = 99",
     )
-    assert faults() == [(TRAIL, first, verifying.CHANGED), (TRAIL, last, verifying.CHANGED)]
+    assert faults() == [(TRAIL, first, verification.CHANGED), (TRAIL, last, verification.CHANGED)]
 
 
 def test_a_link_that_was_taken_out_is_named_and_so_is_its_row(organs):
     row = organs[1].history.get().history_id
     tamper(f"DELETE FROM {CHAIN} WHERE sequence = 2")
-    assert faults() == [(CHAIN, 2, verifying.MISSING), (TRAIL, row, verifying.INSERTED)]
+    assert faults() == [(CHAIN, 2, verification.MISSING), (TRAIL, row, verification.INSERTED)]
 
 
 def test_links_in_another_order_are_named(organs):
@@ -164,15 +164,15 @@ def test_links_in_another_order_are_named(organs):
         f"UPDATE {CHAIN} SET sequence = 2 WHERE sequence = 3",
         f"UPDATE {CHAIN} SET sequence = 3 WHERE sequence = 99",
     )
-    assert faults() == [(CHAIN, 2, verifying.MISPLACED), (CHAIN, 3, verifying.MISPLACED)]
+    assert faults() == [(CHAIN, 2, verification.MISPLACED), (CHAIN, 3, verification.MISPLACED)]
 
 
 def test_a_link_that_nobody_signed_is_named(organs):
     link = Link.objects.get(sequence=2)
     content = link.content.replace("教育委員会", "別の委員会")
-    digest = verifying.digest_of(link.previous, content)
+    digest = verification.digest_of(link.previous, content)
     tamper(f"UPDATE {CHAIN} SET content = '{content}', digest = '{digest}' WHERE sequence = 2")
-    assert (CHAIN, 2, verifying.BROKEN) in faults()
+    assert (CHAIN, 2, verification.BROKEN) in faults()
 
 
 def test_a_cut_end_shows_against_an_anchor(organs):
@@ -185,7 +185,7 @@ def test_a_cut_end_shows_against_an_anchor(organs):
         f"DELETE FROM {LIVE} WHERE id = {organs[2].pk}",
     )
     assert faults() == []
-    assert faults(anchor) == [(CHAIN, 2, verifying.CUT)]
+    assert faults(anchor) == [(CHAIN, 2, verification.CUT)]
 
 
 def test_an_end_that_was_written_anew_to_the_same_length_shows_against_an_anchor(organs):
@@ -198,7 +198,7 @@ def test_an_end_that_was_written_anew_to_the_same_length_shows_against_an_anchor
     OrganFactory(name="監査委員")
     end_transaction()
     assert faults() == []
-    assert faults(anchor) == [(CHAIN, anchor.count, verifying.CUT)]
+    assert faults(anchor) == [(CHAIN, anchor.count, verification.CUT)]
 
 
 def test_fewer_digits_than_a_sheet_prints_prove_nothing(organs):
@@ -209,30 +209,30 @@ def test_fewer_digits_than_a_sheet_prints_prove_nothing(organs):
 def test_a_missing_trigger_is_named(organs):
     names = triggers.drop(connection)
     triggers.install(connection, names - {TRAIL})
-    assert faults() == [(TRAIL, None, verifying.OPEN)]
+    assert faults() == [(TRAIL, None, verification.OPEN)]
 
 
 def test_a_register_written_around_the_application_is_named(organs):
     with connection.cursor() as cursor:
         cursor.execute(f"UPDATE {LIVE} SET name = '別の名称' WHERE id = {organs[0].pk}")
         cursor.execute(f"DELETE FROM {LIVE} WHERE id = {organs[1].pk}")
-    assert faults() == [(LIVE, organs[0].pk, verifying.DIFFERS), (LIVE, organs[1].pk, verifying.GONE)]
+    assert faults() == [(LIVE, organs[0].pk, verification.DIFFERS), (LIVE, organs[1].pk, verification.GONE)]
 
 
 def test_a_register_that_was_emptied_is_named(organs):
     tamper(f"DELETE FROM {LIVE}")
-    assert faults() == [(LIVE, organ.pk, verifying.GONE) for organ in organs]
+    assert faults() == [(LIVE, organ.pk, verification.GONE) for organ in organs]
 
 
 def test_a_register_whose_whole_trail_was_taken_out_is_named(organs):
     tamper(f"DELETE FROM {TRAIL}", f"DELETE FROM {CHAIN}")
-    assert faults() == [(LIVE, organ.pk, verifying.UNKNOWN) for organ in organs]
+    assert faults() == [(LIVE, organ.pk, verification.UNKNOWN) for organ in organs]
 
 
 def test_a_register_that_was_emptied_with_its_history_is_named_by_the_chain(organs):
     rows = [organ.history.get().history_id for organ in organs]
     tamper(f"DELETE FROM {TRAIL}", f"DELETE FROM {LIVE}")
-    assert faults() == [(TRAIL, row, verifying.DELETED) for row in rows]
+    assert faults() == [(TRAIL, row, verification.DELETED) for row in rows]
 
 
 def test_a_row_that_somebody_put_into_a_register_is_named(organs):
@@ -241,18 +241,18 @@ def test_a_row_that_somebody_put_into_a_register_is_named(organs):
     copied = f"SELECT {free}, '裏の課', {columns} FROM {LIVE} WHERE id = {organs[0].pk}"
     with connection.cursor() as cursor:
         cursor.execute(f"INSERT INTO {LIVE} (id, name, {columns}) {copied}")
-    assert faults() == [(LIVE, free, verifying.UNKNOWN)]
+    assert faults() == [(LIVE, free, verification.UNKNOWN)]
 
 
 @commits
 def test_earlier_rows_stay_good_under_a_new_key(organs, settings, monkeypatch):
-    monkeypatch.setattr(verifying, "_BATCH", 1)  # the signature of each link, not of the last alone
+    monkeypatch.setattr(verification, "_BATCH", 1)  # the signature of each link, not of the last alone
     settings.HISTORY_PUBLIC_KEYS = [signing.public_key()]
     settings.HISTORY_KEY = signing.new_key()
     OrganFactory(name="監査委員")
     assert faults() == []
     settings.HISTORY_PUBLIC_KEYS = []
-    assert [fault[2] for fault in faults()] == [verifying.BROKEN] * 3
+    assert [fault[2] for fault in faults()] == [verification.BROKEN] * 3
 
 
 def test_an_anchor_that_was_written_by_hand_is_none(organs):
@@ -273,7 +273,7 @@ def test_the_command_says_what_is_broken_and_ends_with_1(organs, tmp_path):
     with pytest.raises(SystemExit, match="1"):
         call_command("verify_history", format="json", stdout=out)
     broken = json.loads(out.getvalue())["broken"]
-    assert {"model": TRAIL, "row": row, "what": verifying.CHANGED} in broken
+    assert {"model": TRAIL, "row": row, "what": verification.CHANGED} in broken
 
 
 def _anchored():

@@ -3,7 +3,7 @@
 import pytest
 
 from nerima_core.history.changes import Change, entries
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.proposals.services.drafting import edit_record
 from registry.records.proposals.services.steps import request_approval, return_proposal

@@ -6,8 +6,8 @@ import pytest
 from django.utils import timezone
 
 from nerima_core.history.changes import entries
-from nerima_core.history.verifying import verify
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.verification import verify
+from nerima_core.history.write_context import SYSTEM
 from tests.organization.factories import OrganFactory
 
 pytestmark = pytest.mark.both_engines

@@ -4,7 +4,7 @@ import pytest
 from django.db import IntegrityError
 
 from nerima_core.history.errors import in_words
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.records.factories import draft, the_record
 

@@ -8,7 +8,7 @@ from django.core.management import CommandError, call_command
 from django.db import connection, transaction
 from django.urls import reverse
 
-from nerima_core.history import casekeys, chain, keys, signing, triggers, verifying
+from nerima_core.history import casekeys, chain, keys, signing, triggers, verification
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.links import Link
 from nerima_core.organization.models import Department, Role
@@ -100,7 +100,7 @@ def test_a_generated_key_that_has_signed_before_is_refused(stray_key, settings, 
 
 
 def test_an_adoption_appends_a_link_and_leaves_the_old_ones(stray_key, settings, client):
-    assert [fault.what for fault in verifying.verify()] == [verifying.BROKEN]
+    assert [fault.what for fault in verification.verify()] == [verification.BROKEN]
     auditor, before = person(Role.AUDITOR), list(Link.objects.order_by("pk").values())
     name = Link.objects.get(sequence=2).key
     assert all(words in output("adopt_links") for words in (name, "教育委員会"))
@@ -110,7 +110,7 @@ def test_an_adoption_appends_a_link_and_leaves_the_old_ones(stray_key, settings,
     assert "1件を追認しました" in output("adopt_links", "--key", name, "--reason", "環境変数なしで実行")
 
     assert list(Link.objects.order_by("pk").values())[:-1] == before
-    assert [*verifying.verify(), *verifying.check(list(Link.objects.all())), *keys.warnings()] == []
+    assert [*verification.verify(), *verification.check(list(Link.objects.all())), *keys.warnings()] == []
     assert "環境変数なしで実行" in auditor.notices.get().text
     client.force_login(auditor)
     assert "履歴の追認" in client.get(reverse("change_list"), {"who": "システム"}).content.decode()
@@ -121,7 +121,7 @@ def test_an_adoption_appends_a_link_and_leaves_the_old_ones(stray_key, settings,
 def test_an_adoption_does_not_cover_what_the_same_key_signs_later(stray_key, settings, monkeypatch):
     output("adopt_links", "--key", Link.objects.get(sequence=2).key, "--reason", "環境変数なしで実行")
     write_with(stray_key, "監査委員", settings, monkeypatch)
-    assert [(fault.row, fault.what) for fault in verifying.verify()] == [(Link.objects.count(), verifying.BROKEN)]
+    assert [(fault.row, fault.what) for fault in verification.verify()] == [(Link.objects.count(), verification.BROKEN)]
 
 
 def test_links_whose_rows_were_changed_are_not_adopted(stray_key):
@@ -137,7 +137,7 @@ def test_without_the_services_variables_a_command_makes_no_key_and_the_server_do
     service = {"VAR_DIR": str(tmp_path), "DATABASE_URL": f"sqlite:///{connection.settings_dict['NAME']}"}
     bare = service | {"DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.dev"}
     write = (
-        "from nerima_core.organization.services import *; from nerima_core.history.writing import SYSTEM; "
+        "from nerima_core.organization.services import *; from nerima_core.history.write_context import SYSTEM; "
         "name_ward('区', actor=SYSTEM)"
     )
     status, _, complaint = manage(bare, "shell", "-c", write)

@@ -6,7 +6,7 @@ import pytest
 from django.utils import timezone
 
 from nerima_core.history.rechecks.comparisons import Recheck, through
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.records.models import ReminderDay
 from tests.ending import end_transaction
 

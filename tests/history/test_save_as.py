@@ -6,7 +6,7 @@ from django.db import connection
 from simple_history.signals import post_create_historical_record
 
 from nerima_core.history.errors import NothingIsDeleted, ReasonRequired, WriteWithoutActor
-from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.organization.models import Department, DepartmentKind, Role, User
 from registry.records.models import Proposal
 from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory, person

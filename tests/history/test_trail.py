@@ -53,12 +53,12 @@ ALLOWED_WRITES = {
     "nerima_core/history/bulk.py": {"bulk_create"},  # leaves the history rows itself
     "nerima_core/notices/services.py": {"update"},  # Notice, exempt above
     "nerima_core/web/tasks/reminders.py": {"bulk_create"},  # Reminder, exempt above
-    "registry/activities/copies/services.py": {"update"},  # Job, exempt above
-    "registry/activities/copies/steps.py": {"bulk_create"},  # EntryUpdateStep, exempt above
+    "registry/activities/entry_updates/services.py": {"update"},  # Job, exempt above
+    "registry/activities/entry_updates/steps.py": {"bulk_create"},  # EntryUpdateStep, exempt above
     "nerima_privacy/home/demo/loading.py": {"update"},  # Notice, exempt above
     "nerima_privacy/bench/imports.py": {"bulk_create"},  # the baseline, in a database that is thrown away
     "nerima_core/organization/saved_lists.py": {"update_or_create"},  # SavedList, exempt above
-    "nerima_core/signin/row_buffers.py": {"update_or_create"},  # FormBuffer, exempt above
+    "nerima_core/signin/form_buffers.py": {"update_or_create"},  # FormBuffer, exempt above
     "nerima_core/signin/buffering.py": {"update_or_create"},  # FormBuffer, exempt above
 }
 

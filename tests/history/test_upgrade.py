@@ -8,9 +8,9 @@ from django.db import connection, migrations, models
 from django.db.migrations.state import ModelState, ProjectState
 
 from incidents.models import LeakPolicy
-from nerima_core.history import chain, triggers, verifying
-from nerima_core.history.verifying import verify
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history import chain, triggers, verification
+from nerima_core.history.verification import verify
+from nerima_core.history.write_context import SYSTEM
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.both_engines]
 APP, LIVE, TRAIL = "incidents", "leakpolicy", "historicalleakpolicy"
@@ -57,8 +57,8 @@ def test_rows_written_before_an_upgrade_are_verified_after_it(monkeypatch):
     with upgraded() as (live, trail):
         trail.instance_type, trail.tracked_fields = live, live._meta.concrete_fields
         later = chain.tables() | {trail._meta.db_table: trail}
-        monkeypatch.setattr(verifying, "tables", lambda: later)
+        monkeypatch.setattr(verification, "tables", lambda: later)
         assert list(verify()) == []
         with connection.cursor() as cursor:
             cursor.execute("UPDATE incidents_leakpolicy SET grounds = '別の根拠' WHERE id = %s", [policy.pk])
-        assert [(fault.row, fault.what) for fault in verify()] == [(policy.pk, verifying.DIFFERS)]
+        assert [(fault.row, fault.what) for fault in verify()] == [(policy.pk, verification.DIFFERS)]

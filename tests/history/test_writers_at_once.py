@@ -7,8 +7,8 @@ import pytest
 from django.db import connection, transaction
 
 from nerima_core.history.links import Link
-from nerima_core.history.verifying import verify
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.verification import verify
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department
 from tests.organization.factories import OrganFactory
 

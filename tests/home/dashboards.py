@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from django.utils import timezone
 
 from nerima_core.web.tasks import TaskSource, queries
-from nerima_privacy.home.worklist.piles import ROWS
+from nerima_privacy.home.worklist.grouping import ROWS
 
 
 @dataclass

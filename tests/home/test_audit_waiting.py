@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.services.findings import confirm_improvement
 from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, found, planned, reported

@@ -8,12 +8,12 @@ from django.utils import timezone
 from icalendar import Calendar
 
 from councils.meetings.services.meetings import cancel_meeting
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Calendar as Category
 from nerima_core.web.tasks import Due
 from nerima_privacy.bench.visitors import Visitor
-from nerima_privacy.home.due import views
+from nerima_privacy.home.deadline_calendar import views
 from tests.councils.factories import TermFactory, meeting_of
 from tests.ending import end_transaction
 from tests.organization.factories import person

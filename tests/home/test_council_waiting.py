@@ -10,7 +10,7 @@ from councils.meetings.services.meetings import close_meeting
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import MeetingStatus
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.proposals.services.steps import approve_proposal
 from tests.client import Client

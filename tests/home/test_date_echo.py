@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from incidents.cases.forms.facts import OccurrenceField
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.organization.models import Role
 from nerima_core.web.forms import ECHO
 from nerima_privacy.after_step import AfterStepMiddleware
@@ -93,7 +93,7 @@ def test_shows_what_was_typed_as_text_and_never_as_markup():
 def test_a_day_without_its_year_is_echoed_also_without_javascript(rf, monkeypatch):
     monkeypatch.setattr(timezone, "localdate", lambda: date(2026, 12, 27))
 
-    class Form(WardForm):
+    class Form(ProjectForm):
         noticed_on = WholeDateField(label="発覚日", widget=forms.TextInput(attrs=ECHO))
         due_on = WholeDateField(label="回答期限", widget=forms.TextInput(attrs=ECHO))
         occurred_on = OccurrenceField(label="発生日", widget=forms.TextInput(attrs=ECHO))

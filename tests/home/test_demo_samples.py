@@ -15,13 +15,13 @@ from lxml import html
 
 from councils.models import Appointment, Meeting
 from disclosures.letters.services.drafts import draft_letter
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Referral, RequestStatus
 from incidents.models import Incident, IncidentStatus
 from nerima_core.common import fiscal_year
 from nerima_core.history.links import Link
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import User
 from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
@@ -38,9 +38,9 @@ from oversight.assessments.models import Assessment
 from oversight.audits.models import Audit, AuditStatus, IndexedChange, TrailCheck
 from oversight.audits.trail import indexing
 from oversight.safeguards.board.rows import read_board
-from registry.activities.copies.queries import outdated
+from registry.activities.consistency import queries as misfit_queries
 from registry.activities.demo import MARK
-from registry.activities.misfits import queries as misfit_queries
+from registry.activities.entry_updates.queries import outdated
 from registry.records.contracts.yearly_contracts import contracts_of
 from registry.records.demo.demo import load_ward
 from registry.records.models import Proposal, Survey, SurveyStatus
@@ -116,8 +116,8 @@ def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_the
     check_a_second_loading(today)
     case = DisclosureRequest.objects.get(status=RequestStatus.DECIDED, outcomes__notified_on=None)
     letter = draft_letter(case, about=subjects_of(case)[0].key, paper_day=today, actor=SYSTEM)
-    assert "03-0000-0000" in str(words_of(letter))
-    assert words_of(letter)["issuer"] == "練馬区長　見本　太郎"
+    assert "03-0000-0000" in str(decrypt_letter(letter))
+    assert decrypt_letter(letter)["issuer"] == "練馬区長　見本　太郎"
 
 
 def printed(proposals, today):

@@ -16,9 +16,9 @@ from nerima_core.web.tasks import Due
 from nerima_core.web.tasks.queries import dues
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor
-from nerima_privacy.home.due import views
-from nerima_privacy.home.due.feed import calendar_file
-from nerima_privacy.home.due.views import IN_A_BOX
+from nerima_privacy.home.deadline_calendar import views
+from nerima_privacy.home.deadline_calendar.feed import calendar_file
+from nerima_privacy.home.deadline_calendar.views import IN_A_BOX
 from tests.assessments.factories import assessed, work
 from tests.audits.factories import found
 from tests.councils.factories import TermFactory, meeting_of
@@ -154,7 +154,7 @@ def test_many_ask_for_no_more_than_one_does():
 
 
 def test_many_overdue_of_one_sort_are_counted_and_listed_whole_under_its_filter(monkeypatch):
-    monkeypatch.setattr("nerima_privacy.home.due.views.LATE_OF_A_SORT", 2)
+    monkeypatch.setattr("nerima_privacy.home.deadline_calendar.views.LATE_OF_A_SORT", 2)
     for _ in range(3):
         received(days_ago(90))
     office = Visitor(person(Role.OFFICE))

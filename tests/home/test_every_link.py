@@ -14,9 +14,9 @@ from django.urls import Resolver404, resolve
 from django.utils import timezone
 
 from nerima_core.dispatches.models import Mode
-from nerima_core.history.memo import Memo
-from nerima_core.history.writing import SYSTEM
-from nerima_core.organization import modules, rules
+from nerima_core.history.result_cache import ResultCache
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import Department, Role, User, Ward
 from nerima_core.organization.permissions import RULES
 from nerima_privacy.home.first_run.answers import DUTIES, Answers
@@ -77,7 +77,7 @@ class Sweep:
         if self.user and match.url_name in RULES and not rules.is_granted(self.user, match.url_name):
             return self._note(url, origin, "not permitted")
         # What is published stays within reach after its module is switched off.
-        if not url.startswith("/public/") and not modules.is_on(match.url_name, *_words(match)):
+        if not url.startswith("/public/") and not features.is_on(match.url_name, *_words(match)):
             return self._note(url, origin, "module off")
         query = dict(parse_qsl(urlsplit(url).query))
         if match.url_name in _EVIDENCE:
@@ -99,7 +99,7 @@ class Sweep:
             if _add_new(self.seen, {("POST", _route(url))}):
                 cookies = deepcopy(self.visitor.client.cookies)
                 with rolled_back(url), pytest.MonkeyPatch.context() as patched:
-                    patched.setattr(Memo, "get", without_memo)
+                    patched.setattr(ResultCache, "get", without_memo)
                     following = self.visitor.press(page, button)
                 self.visitor.client.cookies = cookies
                 if following.status not in _ANSWERS_TO_A_BUTTON:
@@ -173,7 +173,7 @@ def test_in_a_town_with_one_of_each_thing_and_modules_off(off, monkeypatch):
             built.add(start)
     published(w.file, DAY)
     ward = Ward.objects.first() or Ward(name="見本町")
-    ward.started_on, ward.modules_off = DAY, " ".join(modules.with_dependants(off.split()))
+    ward.started_on, ward.modules_off = DAY, " ".join(features.with_dependants(off.split()))
     ward.save_as(SYSTEM, action="choose_modules")
     require_no_dead_link([w.office, w.clerk, w.head, w.secretary, w.it, w.auditor, w.admin])
 

@@ -9,7 +9,7 @@ from lxml import html
 from disclosures.models import Ground, TermPolicy
 from incidents.models import CauseCode, IncidentKind
 from nerima_core.dispatches.models import ApprovalPolicy
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Assignment, Department, DepartmentKind, Role, Ward
 from nerima_core.printing.models import SheetLayout
 from nerima_privacy.home.starting import enter_choices

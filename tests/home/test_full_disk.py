@@ -12,7 +12,7 @@ from django.urls import reverse
 from nerima_core.exchange.models import ImportRun
 from nerima_core.files.models import StoredFile
 from nerima_core.organization.models import Role
-from nerima_core.printing import caching
+from nerima_core.printing import pdf_cache
 from nerima_privacy.home.errors import is_full
 from registry.records.models import Partner
 from tests.client import Client
@@ -78,4 +78,4 @@ def test_an_input_output_error_of_sqlite_is_blamed_on_the_disk_only_where_that_i
 
 def test_a_sheet_is_printed_even_where_it_cannot_be_kept_for_the_next_time(monkeypatch):
     monkeypatch.setattr("django.core.cache.backends.filebased.tempfile.mkstemp", no_room)
-    assert caching.once(["a sheet that nobody has printed"], lambda: b"%PDF") == b"%PDF"
+    assert pdf_cache.once(["a sheet that nobody has printed"], lambda: b"%PDF") == b"%PDF"

@@ -10,7 +10,7 @@ from django.utils import timezone
 from lxml import html
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.models import TrailCheck
 from registry.filing.procedure import transitions

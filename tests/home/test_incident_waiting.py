@@ -11,7 +11,7 @@ from incidents.duties.standing import duties_of
 from incidents.timeline.chronicle_reading import Line
 from incidents.timeline.services import edit_timeline, send_new_facts
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor

@@ -11,11 +11,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.municipality import Municipality
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
+from nerima_core.printing.layout_localization import worded
 from nerima_core.printing.layouts import read_seeds, reword_layouts
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.rewording import worded
 from registry.records.papers.layouts import offered
 from tests.organization.factories import OrganFactory, person
 

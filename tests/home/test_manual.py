@@ -8,7 +8,7 @@ from django.conf import settings
 from django.urls import reverse
 
 from nerima_core.common import municipality
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
 from nerima_core.web.menu import PAGES
@@ -86,7 +86,7 @@ def test_every_mark_is_whole_and_names_modules_that_there_are():
     text = FILE.read_text(encoding="utf-8")
     names = {name for only, within in MARK.findall(text) for name in (only or within).split()}
     codes = {code for name in names for code in GROUPS.get(name, [name])}
-    assert codes - modules.all_modules().keys() == set()
+    assert codes - features.all_modules().keys() == set()
     assert [task.title for task in tasks().values() if "<!--" in MARK.sub("", task.marks + task.text)] == []
 
 
@@ -118,7 +118,7 @@ def shown_without(monkeypatch):
     """By slug, the tasks of a municipality that has switched some modules off."""
 
     def shown(codes):
-        facts = replace(municipality.Municipality(), modules_off=" ".join(modules.with_dependants(codes)))
+        facts = replace(municipality.Municipality(), modules_off=" ".join(features.with_dependants(codes)))
         monkeypatch.setattr(municipality, "last_read", lambda: facts)
         return {task.slug: task.title + task.html for task in tasks().values() if task.is_on}
 
@@ -126,11 +126,11 @@ def shown_without(monkeypatch):
 
 
 def test_the_manual_neither_speaks_of_a_module_that_is_off_nor_links_to_it(shown_without):
-    every = modules.all_modules()
+    every = features.all_modules()
     alone = [every.keys() - {code, *module.needs[:1]} for code, module in every.items()]
     for off in [*({code} for code in every), *alone, GROUPS["records"], every]:
         shown = shown_without(off)
-        said = {slug: modules.words_off_in(NAMESAKES.sub("", text)) for slug, text in shown.items()}
+        said = {slug: features.words_off_in(NAMESAKES.sub("", text)) for slug, text in shown.items()}
         assert {slug: words for slug, words in said.items() if words} == {}, off
         text = "".join(shown.values())
         assert set(re.findall(r'href="/manual/([\w-]+)/"', text)) <= shown.keys(), off

@@ -10,7 +10,7 @@ from councils.amendments.services import enact_amendment, file_amendment
 from councils.follow_ups.services import answer_followup, create_followup, report_followup
 from councils.members.services.members import begin_term
 from disclosures.deadlines.services.corrections import ask_request_correction
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.corrections import correct_activity
 from registry.records.planning.services.linking import link_activity

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from disclosures.decisions.services.deciding import withdraw_request
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.home.inbox import inbox_of
 from nerima_privacy.home.worklist.week import sections

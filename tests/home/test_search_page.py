@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Succession
 from nerima_core.search import queries
 from nerima_privacy.home import searching

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from incidents.spreading.services.spread_answers import answer_spread
 from incidents.spreading.services.spreading import close_spread
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.home import dashboards
 from tests.incidents.factories import known, spread

@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.home.inbox import inbox_of
 from oversight.audits.models import TrailCheck

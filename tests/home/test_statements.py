@@ -13,8 +13,8 @@ from django.utils import timezone
 from pytest_django import DjangoDbBlocker
 
 from nerima_core.common.paging import PER_PAGE
-from nerima_core.history.dependencies import named_in
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.query_dependencies import named_in
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.search.writing import renew_waiting
 from nerima_privacy.bench import incidents, requests, rows

@@ -13,7 +13,7 @@ from nerima_core.common.countdown import Countdown
 from nerima_core.organization.models import Role, User
 from nerima_core.web.menu_counts import MAX_AGE
 from nerima_core.web.tasks import Task, TaskSource, queries, register
-from nerima_core.web.tasks.queries import Found
+from nerima_core.web.tasks.queries import OpenTasks
 from nerima_core.web.tasks.registry import sources_for
 from nerima_privacy.home import shortcuts
 from nerima_privacy.home.inbox import _arranged, _read
@@ -33,7 +33,7 @@ def source(code, days, today=TODAY, **fields):
     one = next(one for one in sources_for(User(), today) if one.code == code)
     left = [None if number is None else Countdown(number) for number in days]
     tasks = [Task(code, f"/{code}/{place}/", countdown=its, **fields) for place, its in enumerate(left)]
-    return Found(one, User.objects.none, len(tasks), tasks)
+    return OpenTasks(one, User.objects.none, len(tasks), tasks)
 
 
 @pytest.fixture

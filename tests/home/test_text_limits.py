@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from nerima_core.common.forms import WardFormMixin
 from nerima_core.common.limits import MAX_TEXT, has_limit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import jobs
 from nerima_core.notices.models import Job
 from nerima_core.organization.models import Role

@@ -11,8 +11,8 @@ from disclosures.models import Appeal, Outcome
 from disclosures.upgrading import update_reference_data
 from incidents.duties.services.duties import answer_duties
 from incidents.models import DutyReply
-from nerima_core.common.fields import typed_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.fields import parse_date_input
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_privacy.home.inbox import inbox_of
 from registry.records.contracts import yearly_contracts
@@ -150,7 +150,7 @@ def test_a_draft_is_not_late_before_its_deadline(department):
 
     assert draft_row(20).days < 0  # no 提出期限 is known
     LeadTime(days=30, basis="見本の要綱").save_as(SYSTEM, action="edit_reference")
-    deadline = Deadlines(timezone.localdate()).of([LINKAGE], typed_date(str(start))).day
+    deadline = Deadlines(timezone.localdate()).of([LINKAGE], parse_date_input(str(start))).day
     assert (draft_row(20).day, draft_row(20).task.detail[:4]) == (deadline, "提出期限")
     assert draft_row(0).days <= 7  # one that was just broken off stays near
     assert draft_row(70).days < 0

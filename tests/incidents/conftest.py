@@ -6,7 +6,7 @@ import json
 import pytest
 from django.core.management import call_command
 
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.tables.writer import csv_bytes
 from tests.incidents.tables import HEADER
 
 

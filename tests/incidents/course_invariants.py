@@ -14,11 +14,11 @@ from lxml import html
 from incidents.duties.standing import duties_of
 from incidents.models import ActorKind, DutyReply, IncidentStatus, Publication, Reach, StatementKind, StatementSection
 from incidents.models.choices import NoticeExemption
-from nerima_core.common.leaks import BY_CODE
-from nerima_core.common.working_days import rolled
+from nerima_core.common.breach_rules import BY_CODE
+from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.dispatches.models import Approval
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from tests.dispatches import desk as papers
 from tests.home.dashboards import tasks
 from tests.incidents.course_rereading import RereadingInvariants
@@ -83,7 +83,7 @@ def is_notice(contact):
 
 def verbs_in_view(user, case):
     """Those of the incident's rows on the user's home that show without opening anything."""
-    Memo.forget_all()  # a rollback repeats the trail's keys
+    ResultCache.forget_all()  # a rollback repeats the trail's keys
     page = html.fromstring(papers.browser(user).get(reverse("home")).text)
     rows = "//main//li[p/a/@href=$url][not(ancestor::details[not(@open)])]"
     return [verb.text_content() for verb in page.xpath(f"{rows}/h3", url=case.get_absolute_url())]
@@ -246,7 +246,7 @@ class IncidentInvariants(RereadingInvariants):
             if not kinds:
                 yield "prompt"
             days = 60 if any(head.is_long for head in heads if head.law == law) else 30
-            last_day = rolled(first_day + timedelta(days=days - 1))
+            last_day = working_day_on_or_after(first_day + timedelta(days=days - 1))
             if StatementKind.FINAL not in kinds and last_day <= self.today + timedelta(days=7):
                 yield "final"
         for last in self.last_reports().values():

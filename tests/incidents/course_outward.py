@@ -10,7 +10,7 @@ from incidents.models import ReleasePosting, YearlyTable
 from incidents.publication.sheets import as_it_stands
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from tests.client import Client
 from tests.incidents.course_steps import NOTICED, OCCURRED, IncidentSteps, words_in
 
@@ -58,7 +58,7 @@ class OutwardInvariants(IncidentSteps):
         for year in {fiscal_year.of(OCCURRED), fiscal_year.of(NOTICED)}:
             yield "yearly table", str(as_it_stands(YearlyTable(fiscal_year=year)))
         if self.case.published_on:
-            Memo.forget_all()  # a rollback repeats the trail's keys
+            ResultCache.forget_all()  # a rollback repeats the trail's keys
             routes = dict.fromkeys(ENTRIES, ("incidents", self.case.token)) | dict.fromkeys(LISTS, ("incidents",))
             for route, args in (routes | {"public_feed": ()}).items():
                 yield route, Client().get(reverse(route, args=args)).getvalue().decode()

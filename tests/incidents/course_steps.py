@@ -12,8 +12,6 @@ from django.urls import resolve
 from django.utils import timezone
 
 from incidents import occurrence
-from incidents.account.facts import source_of
-from incidents.account.offers import offers_for
 from incidents.cases.figures import Figure
 from incidents.cases.services import measures, reporting, reversals
 from incidents.cases.services.items import ItemChange
@@ -33,6 +31,8 @@ from incidents.models import (
 from incidents.models.choices import NoticeExemption
 from incidents.models.quantities import PERSONS
 from incidents.models.statements import DUTY_PAPERS, LEAK_REPORTS
+from incidents.public_explanation.facts import source_of
+from incidents.public_explanation.text_suggestions import offers_for
 from incidents.publication.publishing import Period
 from incidents.publication.services import postings, publishing
 from incidents.spreading.addressees import Whom
@@ -45,7 +45,7 @@ from nerima_core.dispatches.errors import NotApproved
 from nerima_core.dispatches.models import Approval, Dispatch
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.courses import Course, step, usually
 from tests.dispatches import desk as papers
 from tests.dispatches.sending import WHY, Sending

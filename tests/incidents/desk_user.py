@@ -5,7 +5,7 @@ from datetime import timedelta
 from django.utils import timezone
 
 from incidents.models import PublicationPolicy
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.organization.factories import person
 from tests.public.factories import ward

@@ -8,21 +8,21 @@ from typing import Any
 import factory
 from django.utils import timezone
 
-from incidents.account.checks import doubts_about
-from incidents.account.facts import source_of, typed_labels
-from incidents.account.offers import offers_for
-from incidents.account.readings import READINGS
-from incidents.account.services import Answer, Wording, confirm_account, put_on_page, version_from
-from incidents.account.standing import standing_of
-from incidents.account.versions import HARMED, INVESTIGATED, Account
-from incidents.audiences.services import record_paper
 from incidents.cases import sharing
 from incidents.cases.figures import parse
 from incidents.cases.services.items import ItemChange
 from incidents.cases.services.reporting import EDITABLE, accept_incident, edit_incident, report_incident
 from incidents.duties.services.duties import answer_duties
 from incidents.duties.standing import duties_of
+from incidents.follow_up_notices.services import record_paper
 from incidents.models import AccountVersion, DutyReply, Incident, IncidentKind, Spread, Statement
+from incidents.public_explanation.audience_texts import READINGS
+from incidents.public_explanation.checks import doubts_about
+from incidents.public_explanation.facts import source_of, typed_labels
+from incidents.public_explanation.services import Answer, Wording, confirm_account, put_on_page, version_from
+from incidents.public_explanation.status import explanation_status
+from incidents.public_explanation.text_suggestions import offers_for
+from incidents.public_explanation.versions import HARMED, INVESTIGATED, PublicExplanation
 from incidents.publication.publishing import is_published
 from incidents.rereading.paper_marks import marks_of
 from incidents.rereading.services import reread_statement
@@ -30,7 +30,7 @@ from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spreading import open_spread
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files.models import StoredFile
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization.models import Department
 from tests.councils.factories import ReferenceFactory
 from tests.organization.factories import DepartmentFactory
@@ -112,14 +112,14 @@ def confirmed(
     on = on or timezone.localdate()
     incident.refresh_from_db()
     source = source_of(incident)
-    standing = standing_of(incident)
+    standing = explanation_status(incident)
     texts = {name: text or "見本の文です。" * (name in _NEEDED) for name, text in offers_for(source, on).items()}
     texts |= {"summary": incident.summary, "cause": texts["cause"] or "調査中", "contact": CONTACT}
     if incident.secondary_damage in HARMED:
         texts["damage_note"] = texts["damage_note"] or "見本の文です。"
     labels = {word: word for word in typed_labels(source.counts)}
     wording = Wording(texts | parts, labels if count_labels is None else count_labels, damage=INVESTIGATED)
-    doubts = doubts_about(Account.of(version_from(wording, source, standing)), source, standing)
+    doubts = doubts_about(PublicExplanation.of(version_from(wording, source, standing)), source, standing)
     answers = dict.fromkeys(READINGS, Answer(tells, "見本の理由"))
     wording = replace(wording, checked=[doubt.key for doubt in doubts if rereads or not doubt.part], answers=answers)
     version = confirm_account(incident, wording=wording, on=on, actor=SYSTEM)

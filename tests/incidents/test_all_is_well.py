@@ -10,21 +10,21 @@ from incidents.duties.standing import duties_of
 from incidents.models import Incident, Measure, Statement, StatementKind, YearlyTable
 from incidents.publication.services.publishing import decide_publication
 from incidents.publication.sheets import as_it_stands
-from incidents.statements.cautions import cautions_of
 from incidents.statements.checks import finished_page
+from incidents.statements.draft_warnings import cautions_of
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
-from nerima_core.common.working_days import rolled
+from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
 from tests.home.dashboards import tasks
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import IncidentKindFactory, answered, confirmed, edited, known, sent, ticked
-from tests.incidents.test_account import STILL_TRUE
-from tests.incidents.test_desk import TODAY, leak
+from tests.incidents.test_case_page import TODAY, leak
 from tests.incidents.test_duties_on_the_home import in_view
+from tests.incidents.test_public_explanation import STILL_TRUE
 from tests.incidents.test_statements import complete, drafted, event, issued, texts
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
@@ -119,7 +119,7 @@ def test_after_such_an_attack_no_later_paper_or_page_says_that_data_may_have_lea
     incident = known(str(FOUND), figures="15000名分", summary="端末を遠隔操作された。", cause="偽の警告", **values)
     incident = answered(incident, TODAY, rule43_3="yes", rule43_4="yes")
     (_prompt, final) = duties_of(incident, TODAY).deadlines
-    assert final.last == rolled(FOUND + timedelta(days=59))
+    assert final.last == working_day_on_or_after(FOUND + timedelta(days=59))
     confirmed(incident)
     by = {"on": TODAY, "actor": SYSTEM}
     decide_publication(incident, publication="at_once", publication_ground="多数のため", lock=incident.lock, **by)

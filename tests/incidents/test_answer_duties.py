@@ -9,13 +9,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from incidents.cases.services import reporting
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.duties import found_heads
 from incidents.duties.services.duties import answer_duties
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, DutyReply, LeakPolicy
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.bench.timing import statements

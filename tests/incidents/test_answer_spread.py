@@ -17,7 +17,7 @@ from incidents.spreading.services.spread_answers import (
 )
 from incidents.spreading.services.spreading import close_spread, reopen_spread
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted

@@ -2,13 +2,13 @@
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from tests.incidents.factories import sent
 from tests.incidents.pages import signed_in
-from tests.incidents.test_audiences import LETTER, owed, record_call, submit, told_to_all
-from tests.incidents.test_desk import TODAY, leak
+from tests.incidents.test_case_page import TODAY, leak
+from tests.incidents.test_follow_up_notices import LETTER, owed, record_call, submit, told_to_all
 from tests.incidents.test_steps import listed
 from tests.organization.factories import DepartmentFactory, person
 

@@ -10,7 +10,7 @@ from incidents.cases.services.reporting import close_incident, reopen_incident
 from incidents.duties.services.duties import answer_duties, exempt_notice
 from incidents.models import DutyReply, Incident, IncidentStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from tests.incidents.factories import answered, edited, known, reported, sent

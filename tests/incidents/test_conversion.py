@@ -6,21 +6,21 @@ import pytest
 from django.db import DEFAULT_DB_ALIAS
 from django.urls import reverse
 
-from incidents.account.months import page_month
-from incidents.account.standing import AccountNotReady, require_account, standing_of
-from incidents.cases.rechecks import outdated
+from incidents.cases.reopened_duties import outdated
 from incidents.duties.standing import duties_of
 from incidents.models import FactRecord, Incident, ReleasePosting, Statement, Telling, YearlyTable
+from incidents.public_explanation.months import page_month
+from incidents.public_explanation.status import AccountNotReady, explanation_status, require_account
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.upgrading import after_migrate
 from nerima_core.common.wareki import PartialDate
-from nerima_core.dispatches.services.approvals import Standing
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.approvals import ApprovalState
+from nerima_core.history.write_context import SYSTEM
 from tests.client import Client
 from tests.dispatches import desk as approval
 from tests.incidents.factories import confirmed, reported, sent_by_earlier_release
-from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change, owed
-from tests.incidents.test_desk import TODAY, _people, leak
+from tests.incidents.test_case_page import TODAY, _people, leak
+from tests.incidents.test_follow_up_notices import FACTS, FINAL, LETTER, RELEASE, change, owed
 from tests.incidents.test_statements import complete, drafted
 from tests.wards import shared
 from tests.writes import nothing_written
@@ -136,7 +136,7 @@ def test_a_published_incident_gets_the_version_that_its_page_shows(people, kept,
     page.pop("stated", None)
     assert {key: public_entry(incident)[key] for key in page} == page
     assert owed() == was_owed
-    assert standing_of(incident).is_ready() == (kept is None)
+    assert explanation_status(incident).is_ready() == (kept is None)
     with nothing_written():
         upgraded()
 
@@ -182,4 +182,4 @@ def test_an_approval_survives_other_default_wording_but_no_other_fact(people, ha
     if has_changed:
         as_released(incident, cause="盗難")
     upgraded()
-    assert Standing.of(STATEMENTS, Statement.objects.get()).is_void is has_changed
+    assert ApprovalState.of(STATEMENTS, Statement.objects.get()).is_void is has_changed

@@ -13,7 +13,7 @@ from incidents.publication import sheets
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.statements.forms import CompleteStatementForm
 from incidents.statements.report_previews import completed
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.reports import incident_table
 from tests.incidents.desk_user import DeskUser, officer_with_policy

@@ -7,7 +7,7 @@ import pytest
 from incidents.models import Incident, IncidentStatus, Publication, PublicationPolicy
 from incidents.models.choices import NoticeExemption
 from incidents.models.statements import DUTY_PAPERS
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.courses import every_write_refused
 from tests.dispatches import desk as papers

@@ -10,11 +10,11 @@ from incidents.statements.composition import DONE
 from incidents.statements.paper_kind import STATEMENTS
 from nerima_core.dispatches.models import Approval
 from nerima_core.dispatches.previews import dated_preview
-from nerima_core.dispatches.services.approvals import Standing
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.approvals import ApprovalState
+from nerima_core.history.write_context import SYSTEM
 from tests.dispatches import desk as approval
 from tests.incidents.pages import boxes
-from tests.incidents.test_desk import TODAY, _people, leak, opened, press
+from tests.incidents.test_case_page import TODAY, _people, leak, opened, press
 from tests.incidents.test_statements import complete, drafted, texts
 from tests.upgrade.finishing import words
 from tests.wards import shared
@@ -86,6 +86,6 @@ def test_no_day_of_issue_is_taken_from_a_post(people):
 @pytest.mark.parametrize(("kind", "law"), [(StatementKind.PROMPT, "act"), (StatementKind.PRESS_RELEASE, "")])
 def test_an_older_draft_is_previewed_with_the_date_that_it_will_get(people, kind, law):
     paper = complete(drafted(leak(), kind, law, EARLIER))
-    shown = dated_preview(Standing.of(STATEMENTS, paper), TODAY).page
+    shown = dated_preview(ApprovalState.of(STATEMENTS, paper), TODAY).page
     assert f"{TODAY.month}月{TODAY.day}日" in shown
     assert f"{EARLIER.month}月{EARLIER.day}日" not in shown

@@ -3,9 +3,9 @@
 import pytest
 
 from incidents.models import Statement
-from incidents.statements.departures import begin_left_report
-from nerima_core.history.writing import SYSTEM
-from tests.incidents.test_desk import TODAY, leak
+from incidents.statements.backdated_drafts import begin_left_report
+from nerima_core.history.write_context import SYSTEM
+from tests.incidents.test_case_page import TODAY, leak
 from tests.records.test_at_once import all_at_once
 from tests.seeds import seed_layouts
 

@@ -8,12 +8,12 @@ from lxml import html
 
 from incidents.cases.services.reporting import cancel_incident, close_incident
 from incidents.models import Incident, Measure, StatementKind
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.home.inbox import inbox_of
 from tests.dispatches import desk as approval
 from tests.incidents.factories import answered, confirmed, known, sent
-from tests.incidents.test_audiences import FACTS, FINAL, LETTER, change, record_call, told_to_all
-from tests.incidents.test_desk import TODAY, _people, leak
+from tests.incidents.test_case_page import TODAY, _people, leak
+from tests.incidents.test_follow_up_notices import FACTS, FINAL, LETTER, change, record_call, told_to_all
 from tests.incidents.test_statements import complete, drafted
 from tests.incidents.test_steps import CLEAR
 from tests.upgrade.finishing import words

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from incidents.duties.clocks import deadlines
 from incidents.models import Statement, StatementKind
-from nerima_core.common.leaks import BY_CODE, Law, clocks, counted
+from nerima_core.common.breach_rules import BY_CODE, Law, clocks, counted
 from nerima_core.common.working_days import is_closed
 
 PROMPT, FINAL = StatementKind.PROMPT, StatementKind.FINAL

@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from incidents.duties.asking import QUESTIONS
 from incidents.duties.facts import persons_of, suggest
 from incidents.models import Certainty, Counted, DutyReply, Incident, Quantity
-from nerima_core.common.leaks import BY_CODE, HEADS
+from nerima_core.common.breach_rules import BY_CODE, HEADS
 
 YES, NO, UNKNOWN = DutyReply.YES, DutyReply.NO, DutyReply.UNKNOWN
 

@@ -7,10 +7,10 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.models import CauseCode, Counted, Incident, Part
 from nerima_core.common.wareki import parse
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor

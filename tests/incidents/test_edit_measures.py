@@ -10,9 +10,9 @@ from django.urls import reverse
 from incidents.cases.services import reporting
 from incidents.cases.services.measures import edit_measures, remove_measure
 from incidents.cases.services.rows import RowGone
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.models import Measure
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from tests.ending import end_transaction

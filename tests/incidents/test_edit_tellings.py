@@ -10,14 +10,14 @@ from django.urls import reverse
 
 from incidents.cases.services import reporting
 from incidents.cases.services.rows import RowGone
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.duties.services.tellings import TELLING_FIELDS, edit_telling, edit_tellings, remove_telling
 from incidents.models import Telling
 from nerima_core.common.wareki import parse
 from nerima_core.files.forms import Upload
 from nerima_core.files.kinds import FileType
 from nerima_core.history.errors import ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from tests.ending import end_transaction

@@ -8,13 +8,13 @@ from lxml import html
 
 from incidents.cases.services import reporting
 from incidents.cases.services.rows import RowGone
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.models import TimelineEvent
-from incidents.statements.completion import event_lines
+from incidents.statements.missing_facts import event_lines
 from incidents.timeline.chronicle_reading import read
 from incidents.timeline.services import edit_event, edit_timeline, move_event, remove_event
 from nerima_core.common.wareki import BLANK, parse
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.bench.timing import statements

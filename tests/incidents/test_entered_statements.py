@@ -10,16 +10,16 @@ from incidents import occurrence
 from incidents.cases.services.measures import edit_measures, report_measure
 from incidents.duties.services.tellings import edit_tellings
 from incidents.models import Incident, Statement, StatementKind
-from incidents.statements.cautions import cautions_of
 from incidents.statements.checks import behind_the_facts, finished_page
+from incidents.statements.draft_warnings import cautions_of
 from incidents.statements.paper_kind import STATEMENTS
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.dispatches.services.approvals import Standing
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.approvals import ApprovalState
+from nerima_core.history.write_context import SYSTEM
 from tests.dispatches import desk as approval
 from tests.incidents.factories import answered, edited, known
-from tests.incidents.test_desk import TODAY, _people, leak, opened
+from tests.incidents.test_case_page import TODAY, _people, leak, opened
 from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
 from tests.incidents.test_steps import CLEAR, listed
 from tests.wards import shared
@@ -249,7 +249,7 @@ def test_an_approval_outlasts_the_decision_that_the_report_had_announced(people)
     written(people[0], report, text_publication="公表する予定")
     approval.approved(complete(report), approval.office())
     Incident.objects.get().store_as(SYSTEM, action="decide_publication", publication="at_once")
-    assert Standing.of(STATEMENTS, Statement.objects.get()).is_approved
+    assert ApprovalState.of(STATEMENTS, Statement.objects.get()).is_approved
 
 
 def contractors_slip(figures="86名分", **values):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.incidents.factories import edited, known

@@ -8,12 +8,12 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from incidents.cases.services.reporting import cancel_incident
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, NoticeExemption, StatementKind
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from tests.incidents.factories import answered, known, sent

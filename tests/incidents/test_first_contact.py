@@ -9,7 +9,7 @@ from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, DutyReply, Incident, Means, Reach, Recovery
 from nerima_core.common.wareki import parse
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.incidents.factories import IncidentKindFactory, answered
 from tests.incidents.pages import boxes, signed_in

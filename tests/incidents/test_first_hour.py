@@ -9,14 +9,14 @@ from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Measure, Statement, StatementKind
 from incidents.statements.sheets import values
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
 from tests.home.dashboards import tasks
 from tests.incidents.factories import edited, known, reported
 from tests.incidents.pages import boxes
-from tests.incidents.test_desk import MARK, TODAY, _people, leak, opened
+from tests.incidents.test_case_page import MARK, TODAY, _people, leak, opened
 from tests.incidents.test_statements import complete, drafted, issued, page
 from tests.incidents.test_statements import edited as rewritten
 from tests.organization.factories import DepartmentFactory, person

@@ -15,11 +15,11 @@ from incidents.publication.services.publishing import decide_publication, publis
 from incidents.timeline.chronicle_reading import Line
 from incidents.timeline.services import edit_timeline
 from nerima_core.common.wareki import PartialDate
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.home.dashboards import groups
 from tests.incidents.desk_user import officer_with_policy
 from tests.incidents.factories import answered, confirmed, edited, known
-from tests.incidents.test_desk import TODAY
+from tests.incidents.test_case_page import TODAY
 from tests.incidents.test_statements import complete, drafted, issued
 from tests.incidents.test_steps import CLEAR
 from tests.wards import shared

@@ -5,18 +5,18 @@ from dataclasses import astuple
 import pytest
 from django.urls import reverse
 
-from incidents.account.services import put_on_page
 from incidents.duties.services.duties import settle_duties
+from incidents.external_documents.services import write_paper
 from incidents.models import Statement, StatementKind
-from incidents.outward.services import write_paper
+from incidents.public_explanation.services import put_on_page
 from incidents.statements.services import draft_statement
-from nerima_core.common import leaks
-from nerima_core.dispatches.services.afterwards import correct_dispatch
-from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.common import breach_rules
+from nerima_core.dispatches.services.after_issue import correct_dispatch
+from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.organization.models import Role
 from tests.dispatches.desk import dispatch_of
 from tests.incidents.factories import confirmed, edited
-from tests.incidents.test_desk import TODAY, leak
+from tests.incidents.test_case_page import TODAY, leak
 from tests.incidents.test_statements import issued
 from tests.organization.factories import person
 from tests.seeds import seed_layouts
@@ -39,7 +39,7 @@ def test_a_judgement_names_the_article_that_changed():
     office.press(form, form.primary()[0], same | {"reply_rule43-1": "yes"})
     (line,) = own_lines(office, incident)
     told = line.subject + "".join(change.label for change in line.changes)
-    assert {head.code for head in leaks.HEADS if head.article in told} == {"rule43-1"}
+    assert {head.code for head in breach_rules.HEADS if head.article in told} == {"rule43-1"}
 
 
 def test_saving_a_paper_is_one_line():

@@ -8,8 +8,8 @@ import pytest
 from incidents.cases.repeats import repeats
 from incidents.cases.services.reporting import close_incident
 from incidents.models import CauseCode, Incident, IncidentDepartment
-from nerima_core.common.tables.writing import csv_bytes
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.tables.writer import csv_bytes
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.incidents.factories import answered, known
 from tests.incidents.pages import signed_in

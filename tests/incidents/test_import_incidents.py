@@ -12,13 +12,13 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from incidents.account.standing import standing_of
 from incidents.cases.services.reporting import cancel_incident
 from incidents.duties.coverage import counts_of
 from incidents.models import AccountVersion, Incident, IncidentStatus, Quantity
 from incidents.models.quantities import total_persons
-from nerima_core.common.tables.writing import csv_bytes
-from nerima_core.history.writing import SYSTEM
+from incidents.public_explanation.status import explanation_status
+from nerima_core.common.tables.writer import csv_bytes
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.incidents.factories import confirmed, reported
 from tests.incidents.pages import signed_in
@@ -223,7 +223,7 @@ def test_an_import_confirms_no_account_and_its_correction_changes_no_confirmed_w
     assert not AccountVersion.objects.exists()
     confirmed(Incident.objects.get())
     answer, code = run([(*row[:3], "内部の調査の記録", row[4])])
-    standing = standing_of(Incident.objects.get())
+    standing = explanation_status(Incident.objects.get())
     assert (code, answer["changed"], standing.needs_review, standing.account.cause) == (0, 1, True, "確認不足")
 
 

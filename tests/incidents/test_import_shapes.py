@@ -4,7 +4,7 @@ import pytest
 
 from incidents.importing.case_book import state_of, with_parts
 from incidents.models import Incident
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.tables.writer import csv_bytes
 from tests.incidents.tables import figures, ward_kinds
 from tests.organization.factories import DepartmentFactory
 from tests.wards import shared

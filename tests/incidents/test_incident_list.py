@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.models import CauseCode, Incident, IncidentDepartment
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.incidents import add
 from nerima_privacy.bench.timing import statements

@@ -12,7 +12,7 @@ from incidents.cases.services import reporting
 from incidents.models import Incident, IncidentStatus
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize

@@ -5,14 +5,14 @@ from django.urls import reverse
 from django.utils import timezone
 
 from incidents.cases.services.reporting import cancel_incident
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.models import Publication, Statement, StatementKind
 from incidents.publication.services.publishing import decide_publication
 from incidents.statements import services
 from incidents.statements.checks import NotJoinable
-from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from tests.incidents.factories import confirmed, edited, known
@@ -38,7 +38,7 @@ def cases():
 
 
 def issued(statement, actor=SYSTEM):
-    posted = Particulars(sent_on=TODAY, way="web")
+    posted = IssueDetails(sent_on=TODAY, way="web")
     return services.issue_statement(statement, particulars=posted, lock=statement.lock, on=TODAY, actor=actor)
 
 

@@ -6,9 +6,9 @@ from django.urls import reverse
 from incidents.cases.services.reporting import cancel_incident, close_incident, reopen_incident
 from incidents.cases.services.reversals import undo_incident_cancellation
 from incidents.models import Incident, Statement
-from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch
+from nerima_core.dispatches.services.after_issue import cancel_dispatch, correct_dispatch
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.dispatches.desk import dispatch_of
 from tests.home.test_incident_waiting import groups

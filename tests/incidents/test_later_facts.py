@@ -4,12 +4,12 @@ from datetime import timedelta
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.home.dashboards import tasks
 from tests.incidents.factories import answered, known
-from tests.incidents.test_audiences import change
-from tests.incidents.test_desk import CLEAR, TODAY
+from tests.incidents.test_case_page import CLEAR, TODAY
+from tests.incidents.test_follow_up_notices import change
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db

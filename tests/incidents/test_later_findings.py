@@ -4,20 +4,20 @@ from datetime import timedelta
 
 import pytest
 
-from incidents.cases.step_parts import paper_url, tab_url
+from incidents.cases.step_helpers import paper_url, tab_url
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Measure, Statement, StatementKind, Telling
-from incidents.statements.completion import complete_statement
+from incidents.statements.missing_facts import complete_statement
 from incidents.statements.paper_kind import STATEMENTS
 from nerima_core.common.wareki import month_day
-from nerima_core.dispatches.services.approvals import Standing
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.approvals import ApprovalState
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import answered, confirmed, sent
-from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change
-from tests.incidents.test_desk import TODAY, leak
+from tests.incidents.test_case_page import TODAY, leak
+from tests.incidents.test_follow_up_notices import FACTS, FINAL, LETTER, RELEASE, change
 from tests.incidents.test_statements import complete, drafted, issued, texts
 from tests.organization.factories import person
 from tests.wards import shared
@@ -31,7 +31,7 @@ _rows, officer = shared(officer_with_policy)
 
 
 def is_void(paper):
-    return Standing.of(STATEMENTS, Statement.objects.get(pk=paper.pk)).is_void
+    return ApprovalState.of(STATEMENTS, Statement.objects.get(pk=paper.pk)).is_void
 
 
 def test_a_new_fact_is_read_and_judged_before_any_further_paper(officer):

@@ -5,17 +5,17 @@ from datetime import date
 import pytest
 
 from incidents.cases.services.reporting import close_incident, reopen_incident
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.duties import owed_laws
 from incidents.duties.asking import likely
 from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import DutyAnswer, IncidentStatus, Publication, PublicationPolicy
 from incidents.publication import publishing
-from nerima_core.common.leaks import NOTICE_ARTICLES, Law
+from nerima_core.common.breach_rules import NOTICE_ARTICLES, Law
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.home.dashboards import groups
 from tests.incidents.factories import answered, edited, known, sent

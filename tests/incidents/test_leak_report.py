@@ -9,9 +9,9 @@ from django.core.management import CommandError, call_command
 from hypothesis import given
 from hypothesis import strategies as st
 
-from nerima_core.common import leaks
-from nerima_core.common.leaks import BY_CODE, Law, clocks
-from nerima_core.common.working_days import is_closed, rolled
+from nerima_core.common import breach_rules
+from nerima_core.common.breach_rules import BY_CODE, Law, clocks
+from nerima_core.common.working_days import is_closed, working_day_on_or_after
 
 # known on, heads → the last day of the final report; what falls on a day off is told beside it.
 FINAL = [
@@ -120,7 +120,7 @@ def test_a_wrong_call_is_told_in_words(arguments, words):
 
 
 def test_more_than_a_hundred_persons_are_a_hundred_and_one():
-    assert [head.more_than for head in leaks.HEADS if head.more_than] == [100, 1000, 100]
+    assert [head.more_than for head in breach_rules.HEADS if head.more_than] == [100, 1000, 100]
 
 
 DAYS = st.dates(min_value=date(2023, 4, 1), max_value=date(2040, 12, 31))
@@ -138,5 +138,5 @@ def test_no_final_day_is_a_day_off_or_before_its_thirtieth_day(known, codes):
 
 @given(DAYS)
 def test_a_working_day_stays_where_it_is(day):
-    assert rolled(rolled(day)) == rolled(day)
-    assert (rolled(day) == day) is not is_closed(day)
+    assert working_day_on_or_after(working_day_on_or_after(day)) == working_day_on_or_after(day)
+    assert (working_day_on_or_after(day) == day) is not is_closed(day)

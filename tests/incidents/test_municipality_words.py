@@ -6,11 +6,11 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from incidents.account.facts import source_of
-from incidents.account.offers import offers_for
 from incidents.models import StatementKind
+from incidents.public_explanation.facts import source_of
+from incidents.public_explanation.text_suggestions import offers_for
 from incidents.statements.services import draft_statement
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
 from tests.client import Client

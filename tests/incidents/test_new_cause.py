@@ -3,12 +3,12 @@
 import pytest
 
 from incidents.cases.services.reporting import close_incident
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.home.dashboards import tasks
 from tests.incidents.factories import answered, confirmed, known, sent
-from tests.incidents.test_audiences import FACTS, FINAL, LETTER, change, owed, record_call, submit
-from tests.incidents.test_desk import TODAY, _people, leak
+from tests.incidents.test_case_page import TODAY, _people, leak
+from tests.incidents.test_follow_up_notices import FACTS, FINAL, LETTER, change, owed, record_call, submit
 from tests.incidents.test_statements import complete, drafted, issued
 from tests.incidents.test_steps import CLEAR, listed
 from tests.organization.factories import person

@@ -4,12 +4,12 @@ import pytest
 from django.urls import reverse
 
 from incidents import occurrence
-from incidents.account.months import table_month
 from incidents.cases.services.reporting import accept_incident
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.models import Incident, YearlyTable
+from incidents.public_explanation.months import table_month
 from incidents.publication import yearly
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.reports import incident_table
 from tests.incidents.factories import IncidentKindFactory, confirmed, edited, reported

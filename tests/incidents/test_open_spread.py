@@ -20,7 +20,7 @@ from incidents.spreading.services.spreading import (
 )
 from incidents.spreading.spread_drafts import draft
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize

@@ -14,7 +14,7 @@ from incidents.statements.sheets import code_of
 from nerima_core.common import municipality
 from nerima_core.files.services import content_of
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import OrganHead, Role, Ward
 from nerima_core.organization.services import name_ward
 from nerima_core.printing import output, sheets

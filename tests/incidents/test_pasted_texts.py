@@ -7,7 +7,7 @@ import pytest
 from django.urls import reverse
 
 from incidents.models import Incident, Part
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import Partner
 from tests.incidents.factories import reported

@@ -8,15 +8,15 @@ from django.urls import reverse
 from incidents.cases.figures import parse
 from incidents.cases.services.reporting import close_incident
 from incidents.cases.services.rows import count
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, Publication, StatementKind
 from incidents.statements import checks
-from incidents.statements.merging import CONFLICT, merged
+from incidents.statements.text_merge import CONFLICT, merged
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.home.test_incident_waiting import groups
 from tests.incidents.factories import IncidentKindFactory, answered, confirmed, edited, known, sent

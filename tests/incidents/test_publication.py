@@ -12,12 +12,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from incidents.cases.services.reporting import accept_incident, cancel_incident
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.models import DutyAnswer, Incident, Publication, PublicationPolicy, StatementKind
 from incidents.publication import publishing
 from incidents.publication.services import publishing as services
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.bench.timing import statements

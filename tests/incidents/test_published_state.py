@@ -10,14 +10,14 @@ from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy, StatementKind
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.upgrading import after_migrate
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.public.site.services import record_site_upload
 from tests.ending import end_transaction
 from tests.home.dashboards import listed, tasks
 from tests.incidents.factories import answered, confirmed, edited, known, reported, sent
 from tests.incidents.pages import boxes
-from tests.incidents.test_desk import TODAY, _people, leak, opened
+from tests.incidents.test_case_page import TODAY, _people, leak, opened
 from tests.incidents.test_statements import complete, drafted, issued, texts
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import person

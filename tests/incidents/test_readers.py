@@ -6,14 +6,14 @@ from django.urls import reverse
 from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Incident, StatementKind
 from nerima_core.dispatches.services.approvals import return_dispatch
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Assignment, Role
 from tests.dispatches import desk as approval
 from tests.dispatches.desk import read_and_approve
 from tests.incidents.factories import answered, confirmed, known
-from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, record_call, submit
-from tests.incidents.test_desk import TODAY, _people, leak
+from tests.incidents.test_case_page import TODAY, _people, leak
+from tests.incidents.test_follow_up_notices import FACTS, FINAL, LETTER, RELEASE, record_call, submit
 from tests.incidents.test_statements import complete, drafted, edited, issued, page, texts
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import DepartmentFactory, person

@@ -8,7 +8,7 @@ from django.utils import timezone
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, StatementKind
 from incidents.spreading.services.spread_answers import answer_spread
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.complaints.factories import complaint
 from tests.home.dashboards import tasks

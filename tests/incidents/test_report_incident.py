@@ -11,8 +11,8 @@ from incidents.cases.services.reporting import cancel_incident
 from incidents.duties.asking import likely
 from incidents.models import CauseCode, Incident, IncidentKind
 from incidents.publication import yearly
-from nerima_core.common.leaks import BY_CODE
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.breach_rules import BY_CODE
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from registry.records.models import Partner

@@ -4,12 +4,12 @@ from datetime import timedelta
 
 import pytest
 
-from incidents.account.versions import Account
 from incidents.models import Incident, Statement, StatementKind
-from incidents.statements.paper_names import LooksLikeName
+from incidents.public_explanation.versions import PublicExplanation
+from incidents.statements.personal_name_check import LooksLikeName
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import confirmed
-from tests.incidents.test_desk import TODAY, leak
+from tests.incidents.test_case_page import TODAY, leak
 from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
 from tests.wards import shared
 from tests.writes import refused
@@ -97,4 +97,6 @@ def test_a_residents_name_is_questioned_in_the_report_and_in_the_account(officer
     report = complete(drafted(incident, PROMPT, "act", TODAY))
     with refused(LooksLikeName, match=name):
         issued(report, TODAY)
-    assert name in Account.of(confirmed(incident, summary=incident.cause)).no_names  # the factory ticks each question
+    assert (
+        name in PublicExplanation.of(confirmed(incident, summary=incident.cause)).no_names
+    )  # the factory ticks each question

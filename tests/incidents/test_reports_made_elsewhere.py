@@ -7,16 +7,16 @@ from django.urls import reverse
 
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement, StatementKind
-from nerima_core.common.leaks import Law
+from nerima_core.common.breach_rules import Law
 from nerima_core.dispatches.models import Approval, Mode
 from nerima_core.dispatches.services.approvals import record_approval
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
 from tests.incidents.factories import sent
 from tests.incidents.pages import boxes, signed_in
-from tests.incidents.test_audiences import FACTS, FINAL, change, submit
-from tests.incidents.test_desk import TODAY, _people, leak, press
+from tests.incidents.test_case_page import TODAY, _people, leak, press
+from tests.incidents.test_follow_up_notices import FACTS, FINAL, change, submit
 from tests.incidents.test_statements import complete, drafted, issued, texts
 from tests.incidents.test_steps import listed, step
 from tests.wards import shared

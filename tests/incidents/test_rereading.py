@@ -5,27 +5,27 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from incidents.account.facts import facts_of
-from incidents.account.standing import AccountNotReady, standing_of
-from incidents.account.versions import PARTS
 from incidents.cases.services.reporting import accept_incident
 from incidents.models import AccountVersion, StatementKind
+from incidents.public_explanation.facts import facts_of
+from incidents.public_explanation.status import AccountNotReady, explanation_status
+from incidents.public_explanation.versions import PARTS
 from incidents.rereading import topics
 from incidents.rereading.paper_marks import marks_of
 from incidents.rereading.services import OutdatedTexts
 from incidents.statements import services
-from incidents.statements.cautions import cautions_of
+from incidents.statements.draft_warnings import cautions_of
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.afterwards import correct_dispatch
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.after_issue import correct_dispatch
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.dispatches import desk as papers
 from tests.ending import end_transaction
 from tests.incidents import test_statements as statements
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import answered, confirmed, edited, known, ticked
-from tests.incidents.test_account import PRESS, TODAY, WORDS, accepted, at_account, public_page, published
-from tests.incidents.test_plain_incident import plain
+from tests.incidents.test_public_explanation import PRESS, TODAY, WORDS, accepted, at_account, public_page, published
+from tests.incidents.test_simple_cases import plain
 from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import person
@@ -198,7 +198,7 @@ class TestReport:
         desk = papers.office()
         final = report(incident, FINAL)
         papers.approved(final, desk, TODAY)
-        assert standing_of(changed(incident, channel="medium")).needs_review  # No report prints the channel.
+        assert explanation_status(changed(incident, channel="medium")).needs_review  # No report prints the channel.
         clerk = at(DeskUser(desk.clerk), "issue_statement", final).click("発出して印刷", status=422)
         clerk.click("発出して印刷", reread=True)
         final.refresh_from_db()
@@ -227,7 +227,7 @@ class TestAccount:
         assert "「現在の状況」は、事実が変わる前の文です" in office.click(PRESS, status=422, **answers).text
         office.click(PRESS, status=422, state=f"{FEARED}。")
         office.click(PRESS, state="見つかりました。")
-        assert standing_of(incident).version.ticked_parts == ["summary"]
+        assert explanation_status(incident).version.ticked_parts == ["summary"]
         assert marked_boxes(at_account(office, incident)) == []
 
     def test_the_course_is_marked_when_the_day_of_the_slip_is_corrected(self, office):
@@ -262,7 +262,7 @@ class TestAccount:
         AccountVersion(incident=incident, number=2, facts=facts_of(incident), **texts_then).save_as(
             SYSTEM, action="confirm_account"
         )
-        assert (standing_of(incident).needs_review, public_page(incident)) == (False, shown)
+        assert (explanation_status(incident).needs_review, public_page(incident)) == (False, shown)
         release = services.draft_statement(incident, kind="press-release", law="", paper_day=TODAY, actor=SYSTEM)
         with pytest.raises(AccountNotReady, match="現在の状況"):
             issued(complete(release), TODAY)
@@ -284,7 +284,7 @@ class TestTwoEditors:
     def test_a_second_save_keeps_its_own_change_and_not_the_removed_words(self, editors):
         incident, second = editors
         second.click(PRESS, status=409, cause="別の原因です。").click(PRESS)
-        account = standing_of(incident).account
+        account = explanation_status(incident).account
         assert (account.summary, account.cause) == (WORDS["summary"], "別の原因です。")
 
     def test_where_both_changed_a_text_the_saved_one_is_in_the_box_and_the_typed_one_beside_it(self, editors):
@@ -293,7 +293,7 @@ class TestTwoEditors:
         assert box(second, "summary") == WORDS["summary"]
         assert f"{self.NAMED}お詫びします。" in words_of(second.page.root.find_class("account-marked")[0])
         second.click(PRESS)
-        assert standing_of(incident).account.summary == WORDS["summary"]
+        assert explanation_status(incident).account.summary == WORDS["summary"]
 
     def test_the_page_that_closes_a_plain_incident_brings_none_back_either(self, office):
         incident = accept_incident(plain(), actor=SYSTEM)

@@ -8,7 +8,7 @@ from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.cases.services.reversals import undo_incident_acceptance, undo_incident_cancellation
 from incidents.models import Incident, StatementKind
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.incidents.factories import known, reported, sent
 from tests.incidents.pages import signed_in

@@ -16,7 +16,7 @@ from incidents.models import CauseCode, IncidentKind
 from incidents.timeline.chronicle_reading import read
 from incidents.timeline.services import edit_timeline
 from nerima_core.common.wareki import PartialDate
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.search import queries, writing
 from registry.records.models import Partner

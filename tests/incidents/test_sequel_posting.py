@@ -3,20 +3,20 @@
 import pytest
 from django.urls import reverse
 
-from incidents.audiences.services import waive_update
 from incidents.duties.services.duties import exempt_notice
+from incidents.follow_up_notices.services import waive_update
 from incidents.models import Incident, ReleasePosting, Statement
 from incidents.publication.services.postings import post_release, take_down_release
-from nerima_core.dispatches.services.afterwards import record_sending
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.after_issue import record_sending
+from nerima_core.history.write_context import SYSTEM
 from tests.client import Client
 from tests.dispatches.desk import dispatch_of
 from tests.ending import end_transaction
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import confirmed, sent
 from tests.incidents.pages import boxes
-from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change, owed, retold, submit
-from tests.incidents.test_desk import TODAY, leak
+from tests.incidents.test_case_page import TODAY, leak
+from tests.incidents.test_follow_up_notices import FACTS, FINAL, LETTER, RELEASE, change, owed, retold, submit
 from tests.incidents.test_statements import complete, drafted, issued, page, texts
 from tests.public.test_incidents import address
 from tests.wards import shared

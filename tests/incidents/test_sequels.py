@@ -7,22 +7,21 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from incidents.account.standing import standing_of
 from incidents.duties.services.tellings import edit_telling, edit_tellings, remove_telling
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement, StatementKind, Telling
 from incidents.models.incidents import HARMS
-from incidents.statements.cautions import cautions_of
+from incidents.public_explanation.status import explanation_status
+from incidents.statements.draft_warnings import cautions_of
 from incidents.statements.recipients import notice_recipients
 from nerima_core.common.wareki import PartialDate, format_date, month_day
-from nerima_core.dispatches.services.afterwards import record_sending
+from nerima_core.dispatches.services.after_issue import record_sending
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.dispatches.desk import dispatch_of
 from tests.incidents.factories import answered, confirmed, edited, sent
 from tests.incidents.pages import boxes
-from tests.incidents.test_audiences import FACTS, RELEASE, owed
-from tests.incidents.test_desk import TODAY, _people, leak
+from tests.incidents.test_case_page import TODAY, _people, leak
 from tests.incidents.test_entered_statements import (
     FINAL,
     LETTER,
@@ -32,6 +31,7 @@ from tests.incidents.test_entered_statements import (
     sent_off,
     written,
 )
+from tests.incidents.test_follow_up_notices import FACTS, RELEASE, owed
 from tests.incidents.test_statements import complete, drafted, issued, page, texts
 from tests.incidents.test_steps import listed
 from tests.wards import shared
@@ -181,7 +181,7 @@ def _grown_with_an_item():
     letter(EARLIER, 31)
     issued(complete(drafted(incident, RELEASE, day=EARLIER)), EARLIER)
     incident = change("35名分", data_items=f"{incident.data_items}、口座番号", item_change="added")
-    before = standing_of(incident).version
+    before = explanation_status(incident).version
     confirmed(incident, course=before.course, advice=before.advice)
     return incident
 
@@ -200,7 +200,7 @@ def test_a_later_letter_and_release_name_what_they_update_also_for_a_new_reader(
         "更新した項目：対象の情報、件数・人数（前回：31名分、今回：35名分）",
     ]
     said = "".join(release.values())
-    assert said.index(incident.summary) < said.index(standing_of(incident).version.state)
+    assert said.index(incident.summary) < said.index(explanation_status(incident).version.state)
 
 
 def test_a_later_release_does_not_quote_a_label_that_the_office_took_out(people):

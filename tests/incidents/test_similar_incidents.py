@@ -10,7 +10,7 @@ from incidents.cases.repeats import months_before, repeats
 from incidents.cases.services.reporting import cancel_incident
 from incidents.models import CauseCode
 from nerima_core.common.wareki import parse
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import signed_in

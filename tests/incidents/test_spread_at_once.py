@@ -9,7 +9,7 @@ from incidents.models import Incident, IncidentKind, SpreadAnswer
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spread_answers import answer_spread, report_found
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department
 from tests.incidents.factories import known, spread
 from tests.organization.factories import DepartmentFactory

@@ -6,13 +6,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.models import Incident, Spread, SpreadAnswer
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spread_answers import answer_spread
 from incidents.spreading.services.spreading import close_spread
 from nerima_core.history import bulk
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.pages import rows_a_page
 from nerima_privacy.bench.timing import statements

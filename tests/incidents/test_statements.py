@@ -10,11 +10,10 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from incidents.account.standing import standing_of
 from incidents.cases.figures import parse
 from incidents.cases.services.reporting import accept_incident
 from incidents.cases.services.rows import count
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.duties.standing import duties_of
 from incidents.models import (
     Counted,
@@ -27,21 +26,22 @@ from incidents.models import (
     StatementSection,
     TimelineEvent,
 )
+from incidents.public_explanation.status import explanation_status
 from incidents.statements import checks, services
 from incidents.statements.completeness import LEAK_ITEMS
-from incidents.statements.completion import redraft
 from incidents.statements.harm import lacks_harm
+from incidents.statements.missing_facts import redraft
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.services import Words
 from incidents.statements.staff_names import NamesStaff
 from nerima_core.dispatches.errors import NoLongerDraft
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.afterwards import record_sending
-from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services.after_issue import record_sending
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.files.services import content_of
 from nerima_core.history.errors import DomainError, IssuedIsFrozen, ReasonRequired, StaleEdit
-from nerima_core.history.facts import FactsChanged
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.fact_snapshots import FactsChanged
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.printing.errors import MissingGlyphs
@@ -92,7 +92,7 @@ def event(incident, day, text, **given):
 def drafted(incident=None, kind=StatementKind.COUNCIL_REPORT, law="", day=KNOWN):
     """An outward paper gets the account that it needs."""
     incident = incident or case()
-    if not law and incident.status == IncidentStatus.OPEN and not standing_of(incident).is_ready(kind):
+    if not law and incident.status == IncidentStatus.OPEN and not explanation_status(incident).is_ready(kind):
         confirmed(incident)
     return services.draft_statement(incident, kind=kind, law=law, paper_day=day, actor=SYSTEM)
 
@@ -121,7 +121,10 @@ def issued(statement, on=KNOWN, *, means="", facts_checked=False, is_sent=True, 
     """The paper as it left on the day `on`: issued and sent today, or entered as having left before."""
     by = {"on": TODAY, "actor": SYSTEM}
     if facts_checked:
-        if not statement.law and standing_of(incident := Incident.objects.get(pk=statement.incident_id)).needs_review:
+        if (
+            not statement.law
+            and explanation_status(incident := Incident.objects.get(pk=statement.incident_id)).needs_review
+        ):
             confirmed(incident)
         services.refresh_statement(statement, **by)
         ticked(statement)
@@ -129,7 +132,7 @@ def issued(statement, on=KNOWN, *, means="", facts_checked=False, is_sent=True, 
     if statement.kind == StatementKind.NOTICE:
         given["reach"] = given.get("reach") or notice_recipients(statement)[1]
     if on != TODAY:
-        given["particulars"] = Particulars(sent_on=on, way=means)
+        given["particulars"] = IssueDetails(sent_on=on, way=means)
     statement = services.issue_statement(statement, lock=statement.lock, **given, **by)
     if on == TODAY and is_sent:
         record_sending(dispatch_of(statement), sent_on=on, way=means, **by)

@@ -6,12 +6,12 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from incidents.cases.step_parts import tab_url
+from incidents.cases.step_helpers import tab_url
 from incidents.models import Incident, PublicationPolicy, Statement, StatementKind
 from incidents.statements import checks
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from tests.incidents.factories import answered, confirmed, edited, known, reported, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_laws_by_body import assembly
@@ -34,7 +34,7 @@ _rows, office = shared(_office_with_layouts)
 
 
 def step(client, incident):
-    return current(client.get(incident.get_absolute_url()).context["steps"])
+    return current_step(client.get(incident.get_absolute_url()).context["steps"])
 
 
 def press(client, incident, label):

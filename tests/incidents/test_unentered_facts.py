@@ -5,17 +5,17 @@ from copy import deepcopy
 import pytest
 from django.template.loader import render_to_string
 
-from incidents.account.facts import source_of
-from incidents.account.offers import offers_for
 from incidents.models import Incident, StatementKind
+from incidents.public_explanation.facts import source_of
+from incidents.public_explanation.text_suggestions import offers_for
 from nerima_core.common import municipality
-from nerima_core.history.facts import ChangedFact
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.fact_snapshots import ChangedFact
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.services import name_ward
 from nerima_core.printing import layouts
 from nerima_core.printing.models import SheetLayout
 from tests.incidents.factories import confirmed, known
-from tests.incidents.test_desk import TODAY
+from tests.incidents.test_case_page import TODAY
 from tests.incidents.test_statements import drafted, texts
 from tests.organization.factories import DepartmentFactory, OrganFactory
 

@@ -13,7 +13,7 @@ from incidents.models import ActorKind, Certainty
 from incidents.publication import headings, told
 from incidents.publication.headings import Headed
 from incidents.publication.told import Told
-from nerima_core.common.fields import typed_date
+from nerima_core.common.fields import parse_date_input
 
 CAUSES = st.lists(st.sampled_from(["", "確認不足", "管理不足", "周知不足"]) | st.text(max_size=8), max_size=12)
 WORDS = st.text(st.sampled_from("同報者のメールを一齐送信（）()【】、。 BCC2名分件"), min_size=1, max_size=20).map(
@@ -86,7 +86,7 @@ def test_what_is_written_is_read_as_the_same_case(case):
         (
             "【4年3月】 (委託事業者(区内病院))予約日時の変更をメールで依頼する際、漏えい (26名分)",
             Told(
-                typed_date("令和4年3月"),
+                parse_date_input("令和4年3月"),
                 "予約日時の変更をメールで依頼する際、漏えい",
                 "contractor",
                 "区内病院",
@@ -96,7 +96,7 @@ def test_what_is_written_is_read_as_the_same_case(case):
         (
             "【３年１２月】（指定管理者）写し(保険証等)を紛失(約1,200名分、発信履歴28件)。",
             Told(
-                typed_date("令和3年12月"),
+                parse_date_input("令和3年12月"),
                 "写し(保険証等)を紛失",
                 "operator",
                 "",
@@ -105,12 +105,18 @@ def test_what_is_written_is_read_as_the_same_case(case):
         ),
         (
             "【3年5月】（受託者：見本社）紛失（郵便物1通（3名分））",
-            Told(typed_date("令和3年5月"), "紛失", "contractor", "見本社", parse("郵便物1通\n3名分")),
+            Told(parse_date_input("令和3年5月"), "紛失", "contractor", "見本社", parse("郵便物1通\n3名分")),
         ),
-        ("【3年5月】(提供先)紛失(2組)", Told(typed_date("令和3年5月"), "紛失", "recipient", "", [Figure(2, "組")])),
-        ("【3年5月6日 午前10時～11時頃】誤送付", Told(typed_date("令和3年5月6日"), "誤送付")),
-        ("【3年5月】誤送付（令和3年度分）", Told(typed_date("令和3年5月"), "誤送付（令和3年度分）")),
-        ("【平成30年4月】他の参加者に漏えい(誤送信)", Told(typed_date("平成30年4月"), "他の参加者に漏えい(誤送信)")),
+        (
+            "【3年5月】(提供先)紛失(2組)",
+            Told(parse_date_input("令和3年5月"), "紛失", "recipient", "", [Figure(2, "組")]),
+        ),
+        ("【3年5月6日 午前10時～11時頃】誤送付", Told(parse_date_input("令和3年5月6日"), "誤送付")),
+        ("【3年5月】誤送付（令和3年度分）", Told(parse_date_input("令和3年5月"), "誤送付（令和3年度分）")),
+        (
+            "【平成30年4月】他の参加者に漏えい(誤送信)",
+            Told(parse_date_input("平成30年4月"), "他の参加者に漏えい(誤送信)"),
+        ),
     ],
 )
 def test_a_printed_cell_is_read_with_its_actor_and_its_figures(cell, case):

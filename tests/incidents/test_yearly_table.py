@@ -10,12 +10,12 @@ from docx import Document
 from hypothesis import given
 from hypothesis import strategies as st
 
-from incidents.account.months import table_month
 from incidents.models import Incident, IncidentStatus, YearlyTable
+from incidents.public_explanation.months import table_month
 from incidents.publication import sheets as yearly_table
 from incidents.publication import yearly
 from nerima_core.common import wareki
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.printing.layouts import read_seeds
 from nerima_privacy.bench.visitors import Visitor

@@ -15,7 +15,7 @@ from incidents.publication.services.yearly_tables import NotReady, edit_yearly_t
 from nerima_core.common import charts, fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import ReasonRequired, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.bench.timing import statements

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from disclosures.models import DisclosureRequest, ExecutionPolicy
 from nerima_core.history import bulk
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Assignment, Department, Role, User
 from nerima_privacy.bench import redaction, rows
 from nerima_privacy.bench.database import settle

@@ -9,7 +9,7 @@ from django.core.mail.utils import DNS_NAME
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import delivery
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import reminders

@@ -8,11 +8,11 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import tell
 from nerima_core.organization.models import Role, User
-from nerima_core.organization.permissions.outcomes import OUTCOMES
+from nerima_core.organization.permissions.notified_actions import OUTCOMES
 from nerima_core.web.tasks import reminders
 from nerima_core.web.tasks.notices import read_done
 from nerima_core.web.tasks.registry import sources_for

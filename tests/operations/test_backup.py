@@ -31,7 +31,7 @@ from nerima_core.history import signing, triggers
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.links import Link
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.operations.backups import archives, databases
 from nerima_privacy.operations.backups.errors import Damaged
 from nerima_privacy.settings import checks

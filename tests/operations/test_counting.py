@@ -8,7 +8,7 @@ from django.db import OperationalError, connection
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Job
 from nerima_core.organization.models import Role
 from nerima_privacy.operations.backups import archives

@@ -12,14 +12,14 @@ from django.apps import apps
 from django.core.management import CommandError, call_command
 from django.db.models import JSONField, QuerySet
 
-from nerima_core.common.tables.guards import unguard
+from nerima_core.common.tables.formula_escaping import unguard
 from nerima_core.files.kinds import FileType
 from nerima_core.files.services import store
 from nerima_core.files.storage import place_of
 from nerima_core.files.storage import store as storage
 from nerima_core.history.links import Link
 from nerima_core.history.sealed import SealedField
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.operations.leaving.tables import LEFT_OUT
 from registry.records.papers import attaching
 from tests.disclosures.factories import PERSON, SUBJECT, received

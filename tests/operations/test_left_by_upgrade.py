@@ -10,8 +10,8 @@ from disclosures.models import Reading
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.services.originals import read_originals
 from incidents.models import IncidentKind
-from nerima_core.files.blackout.characters import PageText
-from nerima_core.history.writing import SYSTEM
+from nerima_core.files.redaction_engine.characters import PageText
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks.alerts import alerts_of
 from nerima_privacy.operations import earlier_scans

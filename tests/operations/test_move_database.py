@@ -11,14 +11,14 @@ import psycopg
 import pytest
 from django.conf import settings
 
-from nerima_core.common.newer import UNFINISHED_MOVE
+from nerima_core.common.schema_version import UNFINISHED_MOVE
 from tests import migrated
 from tests.elsewhere import DATABASE, another_machine, manage
 from tests.upgrade.test_upgrade import HERE
 
 pytestmark = pytest.mark.only_on("postgresql")
 NEXT_ROW = """
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.services import add_user
 from nerima_core.search.models import SearchDocument
 add_user(username="new", name="見本", password=None, actor=SYSTEM)

@@ -17,8 +17,8 @@ from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from nerima_core.common import attempts
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common import crash_markers
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import services
 from nerima_core.notices.life import signs
 from nerima_core.notices.models import Notice
@@ -31,8 +31,8 @@ from oversight.audits.models import TrailCheck
 from tests.configuring import configure
 from tests.home.dashboards import groups, listed
 from tests.notices.conftest import worker
-from tests.notices.test_chores import mailed
 from tests.notices.test_jobs import due_now
+from tests.notices.test_periodic_jobs import mailed
 from tests.organization.factories import person
 from tests.setup.test_production import run
 
@@ -123,10 +123,10 @@ def test_a_backup_that_ends_on_its_arguments_or_settings_has_failed(tmp_path):
 def test_a_backup_that_runs_is_no_problem_until_it_is_killed(tmp_path):
     os.utime(tmp_path / "last-backup", (time.time() - 60,) * 2)
     begin = (
-        "import sys, pathlib, nerima_core.common.attempts as a; "
+        "import sys, pathlib, nerima_core.common.crash_markers as a; "
         "a.begin(pathlib.Path(sys.argv[1])); print(flush=True); input()"
     )
-    call = [sys.executable, "-c", begin, tmp_path / attempts.BACKUP]
+    call = [sys.executable, "-c", begin, tmp_path / crash_markers.BACKUP]
     with subprocess.Popen(call, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         process.stdout.readline()
         assert found() == {}

@@ -4,7 +4,7 @@ from typing import Any
 
 import factory
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Assignment, Department, DepartmentKind, Role, User
 
 

@@ -1,7 +1,7 @@
 """A table of moves, entered as its page does."""
 
-from nerima_core.organization.moves.plans import Plan
-from nerima_core.organization.moves.services import move_staff
+from nerima_core.organization.staff_moves.plans import Plan
+from nerima_core.organization.staff_moves.services import move_staff
 
 
 def preview_and_move(lines, *, on, actor, reason):

@@ -2,7 +2,7 @@
 
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Ward
 from nerima_core.organization.services import save_ward
 

@@ -7,7 +7,7 @@ from django.apps import apps
 from django.core.exceptions import FieldError
 from django.db.models import Q
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.row_conditions import holds

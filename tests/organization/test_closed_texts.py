@@ -20,7 +20,7 @@ from councils.minutes.services.minutes import begin_minutes, publish_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import FollowUp, FollowUpKind, Result
 from nerima_core.common import fiscal_year
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import tell
 from nerima_core.notices.tasks import send_notice

@@ -8,7 +8,7 @@ from django.db import IntegrityError, connection, transaction
 
 from nerima_core.common.regime import Regime
 from nerima_core.history.errors import ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, DepartmentKind, Role, Ward
 from nerima_core.organization.models.departments import with_predecessors
 from nerima_core.organization.rules import NotPermitted

@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.errors import LastAdministrator
 from nerima_core.organization.models import Assignment, HandOver, Role, User
 from nerima_core.organization.rules import NotPermitted

@@ -8,13 +8,13 @@ from django.utils import timezone
 from lxml import html
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import accounts
 from nerima_core.organization.errors import LastAdministrator
 from nerima_core.organization.models import AccessChange, Assignment, OrganizationChange, Role, User
-from nerima_core.organization.moves.cancellations import cancel_change
-from nerima_core.organization.moves.plans import Line, Plan
 from nerima_core.organization.reorganizing import reorganize
+from nerima_core.organization.staff_moves.cancellations import cancel_change
+from nerima_core.organization.staff_moves.plans import Plan, StaffMoveLine
 from nerima_core.organization.staffing import hand_over
 from nerima_core.signin.approvals import approve_access_change
 from tests.exchange.test_organization_tables import charge, messages
@@ -104,7 +104,7 @@ def test_a_ward_without_an_administrator_can_begin():
 
 def test_moves_and_reorganisations_look_beyond_their_own_day(only):
     administrator(valid_to=day(30))
-    assert ADVICE in "".join(Plan([Line(only)], day(5), actor=only).faults)
+    assert ADVICE in "".join(Plan([StaffMoveLine(only)], day(5), actor=only).faults)
     with refused(LastAdministrator):
         hand_over(only, on=day(5), actor=only, reason="異動")
     with refused(LastAdministrator):

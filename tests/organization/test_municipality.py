@@ -8,7 +8,7 @@ from django.template import Context, Engine
 
 from nerima_core.common import municipality
 from nerima_core.common.municipality import Municipality
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import services
 from nerima_core.organization.models import OrganHead, Role, User
 from nerima_core.organization.municipality import organ_name, signature

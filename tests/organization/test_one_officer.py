@@ -10,7 +10,7 @@ from lxml import html
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Mode, approval_mode
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.paper_approvals import SKIPPED, PaperApproval, PaperApprovalMissing
@@ -95,7 +95,7 @@ def test_a_real_head_is_not_asked(officer):
 def test_a_self_check_names_the_approver_on_paper(client, officer):
     today, department = timezone.localdate(), section("住民課")
     sheet = plan(today).sheets.get(department=department)
-    said = {row.item_id: self_checks.Said("met") for row in self_checks.answers_of(sheet, today)}
+    said = {row.item_id: self_checks.ItemAnswer("met") for row in self_checks.answers_of(sheet, today)}
     self_checks.answer_self_check(sheet, answers=said, lock=sheet.lock, on=today, actor=officer)
     self_checks.submit_self_check(sheet, on=today, actor=officer)
     url = reverse("approve_self_check", args=[sheet.pk])

@@ -8,7 +8,7 @@ import pytest
 from django.template.backends.django import Template
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import services as activities
 from registry.filing.procedure import transitions

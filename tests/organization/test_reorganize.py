@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from nerima_core.history import changes
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import reassignment
 from nerima_core.organization.errors import LastAdministrator, NamedTwice, NameTaken
 from nerima_core.organization.models import Assignment, Department, Role, Succession, User

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 from django.urls import URLResolver, get_resolver
 
-from nerima_core.organization.permissions import RULES, Rule, finals
+from nerima_core.organization.permissions import RULES, Rule, irreversible_actions
 from nerima_core.organization.permissions.grants import EDITS, READS, page
 from nerima_core.organization.roles import Role
 from tests.organization.test_permission_walk import WITHOUT_PAGE
@@ -119,7 +119,7 @@ def test_every_action_that_may_write_has_a_reverse_or_is_final_or_changes_no_sta
         ({"new_step": page("新規", final="理由。", only=EDITS)}, "new_step: needs one"),
         ({"new_step": page("新規", final="Because.")}, "no Japanese sentence"),
         ({"new_step": page("新規", final="理由。")}, "new_step: needs either a cause"),
-        ({"load_demo": page("見本", final=finals.SENT)}, "load_demo: needs either a cause"),
+        ({"load_demo": page("見本", final=irreversible_actions.SENT)}, "load_demo: needs either a cause"),
         ({"new_step": page("新規", reverse="undo_new_step")}, "no other action"),
         ({"new_step": page("新規", reverse="view_incident")}, "no other action"),
         ({"undo_opening": replace(RULES["undo_opening"], grants={})}, "granted to nobody"),

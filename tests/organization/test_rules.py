@@ -11,7 +11,7 @@ from disclosures.models import RequestStatus
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.exchange.models import RunState
 from nerima_core.history import actions
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import AccessChangeStatus, Role, User
 from nerima_core.organization.permissions import PARTS, PUBLIC_PAGES, RULES, Scope

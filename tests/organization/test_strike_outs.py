@@ -19,19 +19,19 @@ from councils.minutes.services.minutes_corrections import unpublish_minutes
 from councils.models import AgendaItem, Appointment, Attendance, Consultation, Meeting, Member, Minutes
 from nerima_core.administration.layouts.services import adopt_layout, edit_layout, undo_adoption
 from nerima_core.files.models import KeptPaper
-from nerima_core.history import deleted, verifying
-from nerima_core.history.dependants import dependants, with_parts
+from nerima_core.history import deleted_rows, verification
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.related_objects import dependants, with_parts
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.organization.strike_outs import strike_out
+from nerima_core.printing.layout_parts import PRINTED
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.parts import PRINTED
 from nerima_core.search.models import SearchDocument
+from nerima_privacy.reports.commission_visits.services import add_visit_finding
 from nerima_privacy.reports.models import MatterKind
 from nerima_privacy.reports.strike_outs import MATTER
-from nerima_privacy.reports.visits.services import add_visit_finding
 from oversight.audits.models import IndexedChange
 from registry.records.contracts.services.partners import PARTNER, create_partner
 from registry.records.models import Partner, Party
@@ -109,7 +109,7 @@ def test_the_trail_proves_who_struck_out_what_and_why():
     strike(seat, kinds.APPOINTMENT, secretary)
     end_transaction()
     assert not Member.objects.exists()
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []
     auditor = signed_in(person(Role.AUDITOR))
     assert name in auditor.get(reverse("change_list"), {"reason": REASON}).text
     told = IndexedChange.objects.filter(action="strike_out_appointment", reason=REASON, actor=secretary.pk)
@@ -239,7 +239,7 @@ def test_an_imported_meeting_goes_with_its_settled_minutes_and_can_be_imported_a
     strike(minutes.meeting, kinds.IMPORTED_MEETING)
     end_transaction()
     assert not any(model.objects.exists() for model in (Meeting, Minutes, Consultation, KeptPaper, SearchDocument))
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []
     assert str(taken_over().meeting) == "第7期第7回審議会"
 
 
@@ -266,7 +266,7 @@ def test_a_migration_does_not_free_the_key_of_a_struck_out_row():
     strike(partner, PARTNER, person(Role.OFFICE))
     with connection.cursor() as cursor:  # what rebuilding the table does
         cursor.execute("UPDATE sqlite_sequence SET seq = 0 WHERE name = %s", [Partner._meta.db_table])
-    deleted.reserve_keys(connection, [(Partner, Partner.history.model._meta.db_table)])
+    deleted_rows.reserve_keys(connection, [(Partner, Partner.history.model._meta.db_table)])
     assert a_partner().pk > partner.pk
 
 

@@ -15,9 +15,9 @@ from django.utils import timezone
 
 from nerima_core.common import wareki
 from nerima_core.common.fields import PartialDateField
-from nerima_core.common.rows import RowsField
+from nerima_core.common.row_fields import RowsField
 from nerima_core.history.sealed import SealedField
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.papers.declarations import names_in
 from tests.writes import rolled_back
 

@@ -7,7 +7,7 @@ from disclosures.letters.services.drafts import preview_letter
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Document, Outcome, Proves, Withholding
 from disclosures.requesters.services.people import Proof, person_of
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.disclosures.factories import RECEIVED_ON, ground, proof_kind, requester_kind, terms
 from tests.disclosures.letters import asked, row, ward
 from tests.papers.declarations import Fields

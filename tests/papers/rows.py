@@ -1,6 +1,6 @@
 """Sets a variant's rows directly, where the steps that would lead there do not matter to the paper."""
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 
 
 def stored(row, **values):

@@ -4,7 +4,7 @@ import pytest
 
 from disclosures.execution.services.applications import record_application
 from disclosures.execution.services.payments import record_payment
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.disclosures.letters import ward
 from tests.disclosures.steps import ON, notified
 from tests.papers import markers

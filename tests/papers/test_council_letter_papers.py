@@ -5,7 +5,7 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.files.forms import Upload
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.web.sheets import sheet_html
 from tests.councils import letters
 from tests.councils.sittings import sitting

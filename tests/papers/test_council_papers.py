@@ -10,7 +10,7 @@ from councils.minutes.services.minutes import begin_minutes, publish_minutes, se
 from councils.minutes.services.utterances import add_utterance
 from councils.models import BlockKind, Convocation, CorrectionStatus, MinutesCorrection, Subject
 from councils.papers.services import add_paper
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing import sheets
 from tests.councils.factories import an_amendment
 from tests.councils.sittings import adjourned, sitting

@@ -5,16 +5,16 @@ from datetime import date
 import pytest
 
 from incidents import occurrence
-from incidents.account.versions import PARTS
 from incidents.cases.figures import parse
 from incidents.cases.services.rows import count
+from incidents.external_documents import drafts
 from incidents.models import Counted, Measure, PublicationPolicy, StatementKind, Telling, YearlyTable
-from incidents.outward import drafts
+from incidents.public_explanation.versions import PARTS
 from incidents.publication import sheets as tables
 from incidents.statements.checks import finished_page, sections_to_edit
 from incidents.statements.services import compose_statement
-from nerima_core.common.repeated_reads import reading_once
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.request_cache import request_cache_scope
+from nerima_core.history.write_context import SYSTEM
 from tests.incidents.factories import answered, confirmed, known
 from tests.incidents.test_statements import drafted, event
 from tests.incidents.test_steps import CLEAR
@@ -62,7 +62,7 @@ _rows, rows = shared(build)
 
 def new_paper(kind, law="", is_voluntary=False):
     def render(rows):
-        with reading_once():
+        with request_cache_scope():
             paper = compose_statement(rows["incident"], kind=kind, law=law, paper_day=DAY)
             paper.is_voluntary = is_voluntary
             sections = sections_to_edit(paper) if law else drafts.new_sections(paper, drafts.subjects_of(paper))

@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.councils.factories import an_amendment
 from tests.papers.markers import faults
 from tests.papers.test_council_papers import AMENDMENT

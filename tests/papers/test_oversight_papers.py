@@ -5,7 +5,7 @@ from uuid import uuid4
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.reports.models import VisitFinding
 from oversight.audits.models import AuditPaper

@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing.layouts import read_seeds
 from registry.records.models import Attachment, ChecklistAnswer, PaperAttachment
 from registry.records.papers.layouts import checklists_of

@@ -8,8 +8,8 @@ import pytest
 from django.utils import timezone
 
 from disclosures.models import FeeSchedule
-from nerima_core.common.protection import Level
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.assessment_rules import AssessmentLevel
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.public import setting
 from nerima_privacy.public.site.attachments import assessment_notice
 from nerima_privacy.reports import sheets
@@ -59,9 +59,13 @@ def issued_page(route, *args):
 
 def with_assessment(rows, *, is_published):
     work = assessments.work(persons=400_000)
-    assessment = assessments.assessed(work, Level.ALL) if is_published else assessments.heard(assessments.started(work))
+    assessment = (
+        assessments.assessed(work, AssessmentLevel.ALL)
+        if is_published
+        else assessments.heard(assessments.started(work))
+    )
     assessments.with_sheet(assessment)
-    return {"work": work, "assessment": assessment, "sheet": assessment.sheets.get(level=Level.ALL)}
+    return {"work": work, "assessment": assessment, "sheet": assessment.sheets.get(level=AssessmentLevel.ALL)}
 
 
 def assessments_page(rows):

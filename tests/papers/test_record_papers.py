@@ -3,7 +3,7 @@
 import pytest
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import Ground
 from registry.records.models.grounds import MedicalGround, NumberData

@@ -5,7 +5,7 @@ from itertools import product
 import pytest
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.public import papers, setting
 from nerima_privacy.public.fields import ACTIVITY_FIELDS
 from nerima_privacy.public.registers import REGISTERS

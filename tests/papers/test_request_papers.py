@@ -5,11 +5,11 @@ from datetime import date
 
 import pytest
 
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.sheets.enclosures import enclosure_html
 from disclosures.models import Erasure, FeeSchedule, Outcome, RecipientNotice, RequestCorrection, TermPolicy, ThirdParty
 from nerima_core.common.regime import Regime
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.disclosures.factories import reference
 from tests.disclosures.letters import own_layout, row
 from tests.disclosures.steps import remedied
@@ -197,7 +197,7 @@ def erased(_):
 def enclosure_of(kind):
     def render(rows):
         letter = new_letter(rows, kind)
-        return enclosure_html(letter, words_of(letter))
+        return enclosure_html(letter, decrypt_letter(letter))
 
     return render
 

@@ -3,7 +3,7 @@
 import pytest
 from django.utils import timezone
 
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization.models import Role
 from tests.disclosures import test_course_of_a_request as requests
 from tests.incidents import test_course_of_an_incident as incidents
@@ -25,7 +25,7 @@ def routes_posted(course, monkeypatch, today):
             patched.setattr(timezone, "now", clock(today()))
             inspector.inspect_steps(Visitor(officer), course.case.get_absolute_url())
 
-    monkeypatch.setattr(Memo, "get", without_memo)
+    monkeypatch.setattr(ResultCache, "get", without_memo)
     monkeypatch.setattr(course, "check", inspect)
     course.run(1, walks=0)
     inspector.require_no_fault()

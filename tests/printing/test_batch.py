@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from nerima_core.printing.batch import CHUNK, Entry, Volume
+from nerima_core.printing.batch import CHUNK, Volume, VolumeEntry
 from tests.printing.papers import fold, fonts_of, pages_of
 
 
@@ -16,7 +16,7 @@ def entry(number, name, *, pages=1, place="区民部 収納課"):
     """A sheet of so many pages that says its name on the first."""
     more = "".join(f'<p style="break-before: page">{name}の続き</p>' for _ in range(pages - 1))
     body = f'<article class="sheet"><h1 class="sheet-title">業務登録票</h1><p>名称は{name}。</p>{more}</article>'
-    return Entry(number, name, place, body)
+    return VolumeEntry(number, name, place, body)
 
 
 def volume(entries, **options):
@@ -107,13 +107,13 @@ def test_without_numbers_the_contents_have_no_such_column():
 
 def test_names_are_text_whatever_they_look_like_and_bookmarks_stand_on_one_line():
     hostile = '<img src="file:///etc/passwd">&amp;\n業務'
-    pdf = volume([Entry("0001-01", hostile, "<b>課</b>", ENTRIES[0].fragment)]).finish()
+    pdf = volume([VolumeEntry("0001-01", hostile, "<b>課</b>", ENTRIES[0].fragment)]).finish()
     assert fold('<img src="file:///etc/passwd">&amp;業務<b>課</b>1') in fold(pages_of(pdf)[0])
     assert outline_of(pdf)[1][0] == '0001-01 <img src="file:///etc/passwd">&amp; 業務'
 
 
 def test_a_character_without_a_shape_is_printed_as_geta_in_the_contents_and_stays_in_the_bookmark():
-    listed = Entry("0001-01", "\ue000に関する業務", "収納課", ENTRIES[0].fragment, note="（〓で印刷）")
+    listed = VolumeEntry("0001-01", "\ue000に関する業務", "収納課", ENTRIES[0].fragment, note="（〓で印刷）")
     pdf = volume([listed]).finish()
     assert "〓に関する業務" in pages_of(pdf)[0]
     assert "〓で印刷" in pages_of(pdf)[0]
@@ -142,4 +142,4 @@ def test_a_volume_without_sheets_and_a_sheet_without_a_title_are_faults():
     with pytest.raises(ValueError, match="without sheets"):
         empty.finish()
     with pytest.raises(ValueError, match="1 sheets have 0 titles"):
-        empty.add([Entry("", "x", "", "<p>題のない票</p>")])
+        empty.add([VolumeEntry("", "x", "", "<p>題のない票</p>")])

@@ -4,7 +4,7 @@ import pytest
 
 from nerima_core.printing import checks, glyphs, output, pdf
 from nerima_core.printing.errors import MissingGlyphs
-from tests.files.blackout.pages import drawn
+from tests.files.redaction_engine.pages import drawn
 from tests.pasted import PASTED
 from tests.printing.forms import COLLECTION, PAPERS, fragment
 from tests.printing.papers import fold, fonts_of, text_of

@@ -9,7 +9,7 @@ import pytest
 from django.conf import settings
 from weasyprint import HTML
 
-from nerima_core.printing import caching, imprint, pdf
+from nerima_core.printing import document_info, pdf, pdf_cache
 from nerima_core.printing.fetcher import StaticOnly
 from tests.printing.forms import COLLECTION, SCHOOL, fragment
 from tests.printing.papers import fold, pages_of, poppler, text_of
@@ -67,7 +67,7 @@ def markup_of(html):
 
 def test_prints_markup_in_a_field_as_text():
     sheets = [fragment("linkage-record", COLLECTION | {"purpose": payload}) for payload in PAYLOADS]
-    printed = pdf.write(pdf.document(sheets, "電算結合記録票", imprint.current()))
+    printed = pdf.write(pdf.document(sheets, "電算結合記録票", document_info.current()))
     assert printed.refused == []
     for payload, page in zip(PAYLOADS, pages_of(printed.pdf), strict=True):
         assert fold(payload) in fold(page)
@@ -82,7 +82,7 @@ def test_prints_markup_in_every_field_as_text(code, values):
     html = fragment(code, hostile)
     assert markup_of(html) <= markup_of(fragment(code, values)) | FLOW
     assert html.count("<h1") == 1
-    printed = pdf.write(pdf.document([html], "様式", imprint.current()))
+    printed = pdf.write(pdf.document([html], "様式", document_info.current()))
     assert printed.refused == []
     assert "Title:           様式\n" in poppler(printed.pdf, "pdfinfo", "-")
 
@@ -145,7 +145,7 @@ def test_the_fetcher_refuses_a_link_that_leads_out_of_the_folder(tmp_path):
 def test_what_is_printed_outside_of_a_sheet_embeds_no_file_either(tmp_path, expected_warnings):
     secret = tmp_path / "secret.txt"
     secret.write_text("himitsu")
-    content = caching.write(f'<!doctype html><link rel="attachment" href="{secret.as_uri()}"><p>x', "")
+    content = pdf_cache.write(f'<!doctype html><link rel="attachment" href="{secret.as_uri()}"><p>x', "")
     with pikepdf.open(BytesIO(content)) as printed:
         assert list(printed.attachments) == []
 

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.core.management import call_command
 from django.db import IntegrityError, transaction
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing import layouts, sheets
 from nerima_core.printing.errors import NoLayout, UnknownSheet
 from nerima_core.printing.models import SheetLayout

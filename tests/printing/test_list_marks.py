@@ -4,8 +4,8 @@ import random
 
 import pytest
 
-from nerima_core.printing import marks
-from oversight.audits.sheet_history.words import changed_words
+from nerima_core.printing import text_diff
+from oversight.audits.sheet_history.inline_diff import changed_words
 
 PERSONS = ("本人", "配偶者", "同居している親族", "子", "緊急時の連絡先となる者", "世帯主")
 FACTS = ("氏名", "住所", "生年月日", "性別", "電話番号", "続柄", "所得額", "口座番号", "勤務先", "職業", "組")
@@ -13,7 +13,7 @@ ITEMS = [f"{who}の{fact}" for who in PERSONS for fact in FACTS]
 
 
 def marked(text, baseline):
-    return [run.text for run in marks.runs(text, baseline) if run.changed]
+    return [run.text for run in text_diff.runs(text, baseline) if run.changed]
 
 
 def in_history(before, after, tag):
@@ -22,7 +22,7 @@ def in_history(before, after, tag):
 
 def test_numbered_an_item_that_only_got_another_number_is_not_marked():
     before, after = "1氏名、2住所、3年齢、4職業、5居住状況、6回答の内容", "1氏名、2住所、3職業、4居住状況、5回答の内容"
-    assert (marked(after, before), marks.removed_items(after, before)) == ([], ["年齢"])
+    assert (marked(after, before), text_diff.removed_items(after, before)) == ([], ["年齢"])
     assert (in_history(before, after, "del"), in_history(before, after, "ins")) == (["年齢"], [])
 
 
@@ -49,7 +49,7 @@ def test_long_two_changes_in_sixty_items_are_two():
     ],
 )
 def test_figures_are_numbers_only_where_they_run_through_the_list(before, after, come, gone):
-    assert (marked(after, before), marks.removed_items(after, before)) == (come, gone)
+    assert (marked(after, before), text_diff.removed_items(after, before)) == (come, gone)
 
 
 @pytest.mark.parametrize("style", ["{1}", "{0}{1}", "{0}.{1}"])
@@ -70,4 +70,4 @@ def test_exactly_the_inserted_and_removed_items_are_found(style):
             after.insert(chance.randint(0, len(after)), item)
         old, new = written(before), written(after)
         assert items_in(marked(new, old)) == items_in(in_history(old, new, "ins")) == sorted(inserted), (old, new)
-        assert items_in(marks.removed_items(new, old)) == items_in(in_history(old, new, "del")) == sorted(removed)
+        assert items_in(text_diff.removed_items(new, old)) == items_in(in_history(old, new, "del")) == sorted(removed)

@@ -6,7 +6,7 @@ import subprocess
 import pikepdf
 import pytest
 
-from nerima_core.printing import batch, claims, pdf
+from nerima_core.printing import batch, pdf, xmp_metadata
 from nerima_core.printing.long_volumes import volume
 
 TEXTS = [
@@ -25,7 +25,7 @@ def folder(tmp_path_factory):
     for index, text in enumerate(TEXTS):
         fragment = f'<article class="sheet"><h1 class="sheet-title">票</h1>{text}</article>'
         (path / f"{index}.pdf").write_bytes(pdf.render([fragment], title="票"))
-    sheets = [(batch.Entry("", f"業務{index}番", "課", ""), path / f"{index % 4}.pdf") for index in range(COUNT)]
+    sheets = [(batch.VolumeEntry("", f"業務{index}番", "課", ""), path / f"{index % 4}.pdf") for index in range(COUNT)]
     with pytest.MonkeyPatch.context() as patch, (path / "volume.pdf").open("wb") as file:
         patch.setattr(volume, "LINES_AT_ONCE", 55)
         volume.write(file, sheets, batch.Heading("登録簿", ("", "名称"), []))
@@ -72,7 +72,10 @@ def test_contents_bookmarks_and_page_numbers_run_on_across_the_parts(folder, bou
 
 
 def test_every_page_keeps_its_tags_under_the_one_document(bound):
-    assert claims.of(bound.Root.Metadata.read_bytes()) == claims.Claims.ARCHIVAL | claims.Claims.ACCESSIBLE
+    assert (
+        xmp_metadata.of(bound.Root.Metadata.read_bytes())
+        == xmp_metadata.Claims.ARCHIVAL | xmp_metadata.Claims.ACCESSIBLE
+    )
     root = bound.Root.StructTreeRoot
     owners = pikepdf.NumberTree(root.ParentTree)
     for page in bound.pages:

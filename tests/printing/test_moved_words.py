@@ -2,8 +2,8 @@
 
 import pytest
 
-from nerima_core.printing import marks
-from oversight.audits.sheet_history.words import changed_words
+from nerima_core.printing import text_diff
+from oversight.audits.sheet_history.inline_diff import changed_words
 
 LAYOUTS = {
     "brackets": lambda groups: "、".join(f"{name}（{'、'.join(items)}）" for name, items in groups),
@@ -27,7 +27,7 @@ BEFORE = [("児童", ["氏名", "住所", "病歴"]), ("保護者", ["氏名", "
 
 
 def marked(after, before):
-    return [run.text for run in marks.runs(after, before) if run.changed]
+    return [run.text for run in text_diff.runs(after, before) if run.changed]
 
 
 def history(before, after):

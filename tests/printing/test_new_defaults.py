@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from nerima_core.common.municipality import Municipality
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing import layouts
 from nerima_core.printing.models import SheetLayout
 

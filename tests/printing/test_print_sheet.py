@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 from django.core.management import CommandError, call_command
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing import layouts, sheets
 from nerima_core.printing.models import SheetLayout
 from tests.printing.forms import COLLECTION, LAYOUTS, sheet_of

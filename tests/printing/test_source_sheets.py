@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from nerima_core.printing import imprint, pdf
+from nerima_core.printing import document_info, pdf
 from tests.printing.forms import COLLECTION, MATERNAL_HEALTH, NURSERY, PAPERS, SCHOOL, fragment
 from tests.printing.papers import fold, fonts_of, pages_of, source, text_of
 
@@ -37,7 +37,7 @@ def expected(name):
 @pytest.mark.parametrize("name", PAPERS)
 def test_prints_the_words_of_the_source_in_their_order_on_one_page_in_the_fonts_of_the_form(name):
     code, values = PAPERS[name]
-    printed = pdf.write(pdf.document([fragment(code, values)], name, imprint.current()))
+    printed = pdf.write(pdf.document([fragment(code, values)], name, document_info.current()))
     (page,) = pages_of(printed.pdf)
     assert BOXES.sub("", fold(page)) == expected(name)
     assert {"BIZ-UDMincho"} <= fonts_of(printed.pdf) <= ALLOWED_FONTS

@@ -6,9 +6,9 @@ from io import BytesIO
 import pikepdf
 import pytest
 
-from nerima_core.printing import caching, imprint, pdf, titles
-from nerima_core.printing.binding import Section, bind
-from nerima_core.printing.joining import Part
+from nerima_core.printing import document_info, pdf, pdf_cache, title_wrapping
+from nerima_core.printing.packet_binding import Section, bind
+from nerima_core.printing.pdf_concatenation import PdfPart
 from tests.printing.papers import fold, pages_of, poppler
 
 NEXT = '<p style="break-before: page">つづき</p>'
@@ -56,7 +56,7 @@ def tagged_pages(read):
 
 
 def test_a_paper_claims_both_standards_and_names_title_author_and_day():
-    with imprint.using(author="札幌市", day=date(2024, 6, 3)):
+    with document_info.using(author="札幌市", day=date(2024, 6, 3)):
         content = pdf.render([sheet()], title="A&B <通知>\x0b")
     assert claims_of(content) == ("2A", "1")
     with pikepdf.open(BytesIO(content)) as read:
@@ -88,9 +88,9 @@ def test_a_paper_whose_tags_cannot_be_mended_does_not_claim_pdf_ua():
 
 
 def test_a_packet_keeps_the_tags_of_its_own_pages_and_claims_only_what_all_parts_meet():
-    own = caching.render([sheet(NEXT)], title="資料")
-    ours = bind([Section("資料１", [Part("本文", own), Part("記録票", own)])], title="資料一式")
-    mixed = bind([Section("資料１", [Part("別紙", own, is_foreign=True), Part("本文", own)])], title="資料一式")
+    own = pdf_cache.render([sheet(NEXT)], title="資料")
+    ours = bind([Section("資料１", [PdfPart("本文", own), PdfPart("記録票", own)])], title="資料一式")
+    mixed = bind([Section("資料１", [PdfPart("別紙", own, is_foreign=True), PdfPart("本文", own)])], title="資料一式")
     assert (claims_of(ours), claims_of(mixed)) == (("2A", "1"), ("", None))
     for content, tagged in ((ours, [0, 1, 2, 3]), (mixed, [2, 3])):
         with pikepdf.open(BytesIO(content)) as read:
@@ -121,7 +121,7 @@ def test_only_a_paper_of_several_pages_is_numbered(attributes):
     ],
 )
 def test_a_title_is_parted_between_its_phrases(title):
-    assert titles.phrases(title.replace("|", "")) == title.split("|")
+    assert title_wrapping.phrases(title.replace("|", "")) == title.split("|")
 
 
 def test_a_long_title_breaks_between_phrases_stays_text_and_keeps_its_bookmark():

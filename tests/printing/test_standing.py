@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.exchange import batches
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Job
 from nerima_core.organization.models import Role
 from nerima_core.printing import sheets

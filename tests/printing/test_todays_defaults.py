@@ -7,8 +7,8 @@ from datetime import date
 import pytest
 
 from nerima_core.common.municipality import Municipality
-from nerima_core.printing.parts import PRINTED
-from nerima_core.printing.rewording import worded
+from nerima_core.printing.layout_localization import worded
+from nerima_core.printing.layout_parts import PRINTED
 from nerima_core.printing.seeds import read_seeds
 
 ACT = date(2023, 4, 1)

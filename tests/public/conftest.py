@@ -2,7 +2,7 @@
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.public.factories import ward
 from tests.registry.conftest import department
 from tests.seeds import seed_layouts

@@ -8,7 +8,7 @@ from typing import Any
 from django.db import models
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Ward
 from nerima_privacy.public import setting
 from nerima_privacy.public.models import PublicPolicy, SiteExport

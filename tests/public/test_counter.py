@@ -4,13 +4,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from disclosures.case_page import sender_settings
 from disclosures.decisions.services.documents import Found
-from disclosures.desk import senders
 from disclosures.letters import defaults
 from disclosures.letters.blanks import Blank
-from disclosures.letters.offer import hours_in
+from disclosures.letters.execution_terms import hours_in
 from disclosures.models import ExecutionPolicy
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.public.models import PublicPolicy
 from registry.file_register.defaults import starting_values, typed_counter
@@ -61,7 +61,7 @@ def test_what_the_file_and_the_public_pages_were_given_is_proposed_for_the_first
     known, opens = defaults.Defaults(letter), Blank("時間", "", "時から")
     assert (known.place(), known.of(opens)) == ("住民課　1階", "8時30分")
     assert defaults.new_settings(letter, [(opens, "9時")]) == {"opens": "9時"}
-    assert senders.fields_for(person(Role.ADMIN))["address"].initial == "見本町1番地"
+    assert sender_settings.fields_for(person(Role.ADMIN))["address"].initial == "見本町1番地"
 
 
 def test_hours_are_read_only_where_one_period_is_named():

@@ -12,7 +12,7 @@ from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.models import PublicationPolicy, YearlyTable
 from incidents.publication.services.publishing import decide_publication
 from incidents.publication.services.yearly_tables import edit_yearly_table
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.search import writing
 from nerima_privacy.bench.timing import statements
 from registry.file_register.services.publishing import correct_file_entry

@@ -18,7 +18,7 @@ from councils.minutes.services.minutes import (
 from councils.minutes.services.utterances import add_utterance
 from councils.models import Minutes, Utterance
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import choose_modules, name_ward
 from nerima_core.search import writing

@@ -25,7 +25,7 @@ from councils.minutes.services.utterances import add_utterance, move_utterance, 
 from councils.models import Minutes, MinutesCorrection
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role

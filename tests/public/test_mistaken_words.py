@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.file_register.services.corrections import correct_personal_file
 from registry.file_register.services.publishing import correct_file_entry
 from tests.file_register.factories import changed_file, counted, published, registered_file

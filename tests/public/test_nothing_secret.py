@@ -19,7 +19,6 @@ from councils.minutes.services.minutes_corrections import correct_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.models import Minutes, Utterance
 from councils.models.minutes import HEADINGS
-from incidents.account.facts import facts_in, shown_in, source_of, typed_labels
 from incidents.models import (
     AccountVersion,
     Incident,
@@ -29,9 +28,10 @@ from incidents.models import (
     Quantity,
     YearlyTable,
 )
+from incidents.public_explanation.facts import facts_in, shown_in, source_of, typed_labels
 from nerima_core.common.wareki import PartialDate
 from nerima_core.files.forms import Upload
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.permissions import PUBLISHED
 from nerima_privacy.public import searching, setting

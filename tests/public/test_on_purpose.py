@@ -24,7 +24,7 @@ from incidents.cases.services.reporting import accept_incident
 from incidents.models import Incident, IncidentKind
 from incidents.publication.services.publishing import decide_publication
 from nerima_core.administration.master_data.registry import all_masters
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.public import setting
 from nerima_privacy.public.models import PublicPolicy

@@ -6,7 +6,7 @@ from django.utils import timezone
 from lxml import html
 
 from councils.letters.services.publication import publish_opinion
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.public import councils, setting
 from nerima_privacy.public.framing import EXPORTED
 from tests.councils import letters

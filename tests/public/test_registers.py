@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.public import setting
 from nerima_privacy.public.registers import REGISTERS
 from registry.activities.services import abolish_activity

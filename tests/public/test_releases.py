@@ -11,14 +11,19 @@ from incidents.publication.postings import is_postable
 from incidents.publication.services.postings import post_release, take_down_release
 from incidents.publication.services.publishing import decide_publication
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending, revoke_sending
+from nerima_core.dispatches.services.after_issue import (
+    cancel_dispatch,
+    correct_dispatch,
+    record_sending,
+    revoke_sending,
+)
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.printing import caching
+from nerima_core.printing import pdf_cache
 from nerima_privacy.public import setting
 from nerima_privacy.public.registers import REGISTERS
-from nerima_privacy.public.site import volumes
+from nerima_privacy.public.site import register_pdfs
 from tests.client import Client
 from tests.ending import end_transaction
 from tests.incidents.factories import confirmed, edited, reported, sent
@@ -76,9 +81,9 @@ def test_the_office_posts_items_advice_and_contact_and_takes_them_down(client, r
 def test_the_attachment_of_the_incidents_has_the_release(release, settings, tmp_path):
     settings.VAR_DIR = tmp_path
     post_release(release, **BY)
-    with caching.in_folder(tmp_path / "prints"):
+    with pdf_cache.in_folder(tmp_path / "prints"):
         (text,) = [
-            fold(text_of(file.read())) for _, file in volumes.prints(REGISTERS["incidents"], setting.read(TODAY))
+            fold(text_of(file.read())) for _, file in register_pdfs.prints(REGISTERS["incidents"], setting.read(TODAY))
         ]
     assert [words for words in TOLD if fold(words) in text] == TOLD
 

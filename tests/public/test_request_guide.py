@@ -10,7 +10,7 @@ from django.urls import reverse
 from lxml import html
 
 from disclosures.models import FeeSchedule, TermPolicy
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.public.models import PublicPolicy
 from tests.disclosures.factories import reference
 from tests.file_register.factories import published, registered_file

@@ -22,7 +22,7 @@ from lxml import html
 from nerima_core.common import paging
 from nerima_core.files import services as files_services
 from nerima_core.files.storage import DigestStorage, place_of, store
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import jobs
 from nerima_core.notices.models import Job
 from nerima_core.organization.models import Role

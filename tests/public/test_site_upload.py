@@ -9,7 +9,7 @@ from django.utils import timezone
 from councils.minutes.services.minutes_corrections import republish_minutes
 from nerima_core.common import publication
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.permissions.public import AFFECTING_THE_SITE

@@ -6,11 +6,11 @@ from collections.abc import Callable, Collection
 from datetime import date
 from typing import Any
 
-from nerima_core.common.fields import typed_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.fields import parse_date_input
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
-from registry.records.importing.businesses import Business
-from registry.records.importing.services import migrating
+from registry.records.importing.activity_lookup import ActivityReference
+from registry.records.importing.services import legacy_import
 from registry.records.models import Criterion, CriterionScope, Proposal, RecordVersion
 from registry.records.proposals.services import criteria, drafting, scheduling, settling, steps
 from registry.records.register.services import amending
@@ -200,13 +200,16 @@ def withdrawn(kind: RecordKind = LINKAGE, **values: Any) -> Proposal:
 def migrated(kind: RecordKind = LINKAGE, *, department: Department | None = None, **values: Any) -> Proposal:
     """移行: a record of the former register with nothing but what such a one must have, and `values`."""
     department = department or section("収納課")
-    given = {"business": Business(None, "見本の業務"), "department": department, "purpose": "見本の目的"}
-    given |= {"start": typed_date("R3.4.1")}
+    given = {"business": ActivityReference(None, "見本の業務"), "department": department, "purpose": "見本の目的"}
+    given |= {"start": parse_date_input("R3.4.1")}
     if kind is OUT_OF_PURPOSE:
-        given |= {"providing_business": Business(None, "見本の提供業務"), "providing_department": section("区立中学校")}
+        given |= {
+            "providing_business": ActivityReference(None, "見本の提供業務"),
+            "providing_department": section("区立中学校"),
+        }
     else:
         given["partner_name"] = "見本印刷株式会社"
-    return migrating.migrate_record(kind=kind, values=given | values, actor=SYSTEM).proposal
+    return legacy_import.migrate_record(kind=kind, values=given | values, actor=SYSTEM).proposal
 
 
 def carry_on(proposal: Proposal, status: Status) -> Proposal:

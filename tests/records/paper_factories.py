@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing.models import SheetLayout
 from registry.records.papers.services import papers
 from registry.records.papers.services.papers import PaperEntry

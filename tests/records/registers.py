@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import services as activities
 from registry.activities.corrections import correct_activity

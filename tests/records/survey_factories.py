@@ -3,7 +3,7 @@
 from datetime import date
 from typing import Any
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role, User
 from registry.records.models import Survey, SurveyPolicy, SurveyRow, SurveySheet
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, RecordKind

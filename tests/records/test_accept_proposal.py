@@ -6,7 +6,7 @@ import pytest
 
 from nerima_core.history.changes import entries
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import OutOfPurposeUseVersion
 from registry.records.proposals.services.settling import accept_proposal

@@ -13,7 +13,7 @@ from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.files.storage import place_of
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import services as registry
 from registry.records.papers.attaching import LIMIT

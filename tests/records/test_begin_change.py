@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from registry.records.misfits import MissingCertificates
+from registry.records.consistency_rules import MissingCertificates
 from registry.records.proposals.services import undoing
 from registry.records.proposals.services.errors import ChangeTooEarly
 from registry.records.register import narrowing

@@ -10,27 +10,27 @@ from lxml import html
 
 from councils.agenda.services.agenda import put_on_agenda
 from councils.models import BlockKind
-from councils.papers.packet_contents import contents_digest
+from councils.papers.packet_digest import contents_digest
 from councils.papers.services import distribute, require_distributable
 from nerima_core.common.countdown import Countdown
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import FactsChanged
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.fact_snapshots import FactsChanged
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, OrganizationChange, Role
-from nerima_core.organization.moves.cancellations import cancel_change
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.staff_moves.cancellations import cancel_change
 from nerima_privacy.bench.timing import statements
+from registry.activities.consistency import queries
+from registry.activities.consistency.rules import all_rules
 from registry.activities.corrections import correct_activity
-from registry.activities.misfits import queries
-from registry.activities.misfits.rules import all_rules
 from registry.activities.services import register_activity
 from registry.activities.transfers.services import transfer_activity, undo_activity_transfer
+from registry.records.consistency_rules import ChangedFacts
 from registry.records.contracts.follow_ups import UnsignedContracts
 from registry.records.contracts.services import partners, renewals, successions
-from registry.records.importing.businesses import Business
-from registry.records.misfits import ChangedFacts
+from registry.records.importing.activity_lookup import ActivityReference
 from registry.records.models import OutsourcingVersion
 from registry.records.proposals.services import settling, steps
 from registry.records.register import facts
@@ -68,7 +68,9 @@ def build():
     )
     values = {name: made.OUTSOURCING_VALUES[name] for name in ("work", "items", "protection")}
     values |= {"partner_name": OLD, "partner_address": old.address, "responsible": own.head_title}
-    record = contract(own, "封入の委托", business=Business(activity.activity_id, activity.name, "9004-06"), **values)
+    record = contract(
+        own, "封入の委托", business=ActivityReference(activity.activity_id, activity.name, "9004-06"), **values
+    )
     people = {"clerk": person(Role.CLERK, own), "head": person(Role.HEAD, own), "office": person(Role.OFFICE)}
     return SimpleNamespace(own=own, other=other, activity=activity, old=old, new=new, record=record, **people)
 

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
 from registry.records.models import CheckAnswer

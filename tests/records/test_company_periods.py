@@ -10,9 +10,9 @@ from django.utils import timezone
 from incidents.cases.services.reporting import accept_incident
 from incidents.models import Incident, StatementKind
 from incidents.statements.services import draft_statement
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities.misfits import queries
+from registry.activities.consistency import queries
 from registry.records.contracts.inspections import next_inspections
 from registry.records.contracts.services.supervision import add_supervision
 from registry.records.filings.links import question_url

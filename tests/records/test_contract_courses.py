@@ -8,10 +8,10 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history import changes
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from nerima_core.web.figures import WARD
+from nerima_core.web.linked_counts import WARD
 from registry.records.contracts.inspection_status import inspection_status
 from registry.records.contracts.services.contracts import record_contract
 from registry.records.contracts.services.partners import create_partner, edit_partner

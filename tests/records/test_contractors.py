@@ -7,11 +7,11 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.printing import sheets
-from nerima_core.web.figures import WARD
+from nerima_core.web.linked_counts import WARD
 from nerima_privacy.bench.forms import as_sent
 from registry.records.contracts.inspection_status import inspection_status
 from registry.records.contracts.services.supervision import add_supervision

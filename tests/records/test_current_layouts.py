@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing import sheets
 from nerima_core.printing.layouts import read_seeds
 from nerima_core.printing.models import SheetLayout

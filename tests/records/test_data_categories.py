@@ -6,10 +6,10 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.trail import indexing, searching
-from registry.records.importing.businesses import Business
+from registry.records.importing.activity_lookup import ActivityReference
 from registry.records.importing.record_tables import LinkageResource
 from registry.records.models import LinkageVersion
 from registry.records.sheets.data_categories import suggestions
@@ -32,7 +32,7 @@ def build():
     seed_layouts(SYSTEM)
     own, other = DepartmentFactory(name="収納課"), DepartmentFactory(name="保育課")
     first = migrated(OUTSOURCING, department=own, subject="甲", items="氏名、病歴", last_inspected_on=date(2024, 2, 29))
-    business = Business(registered_activity(other).activity_id, "見本の業務")
+    business = ActivityReference(registered_activity(other).activity_id, "見本の業務")
     subcontracts = [{"name": "見本", "work": "封入", "permitted_on": ""}]
     second = migrated(OUTSOURCING, department=other, business=business, subject="乙", subcontracts=subcontracts)
     return the_record(first), the_record(second), signed_in(Role.CLERK, own), signed_in(Role.OFFICE)

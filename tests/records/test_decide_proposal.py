@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.proposals.services.drafting import add_records, edit_record
 from registry.records.proposals.services.settling import decide_proposal, report_proposal

@@ -7,12 +7,12 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
 from nerima_privacy.bench.timing import statements
-from registry.activities.misfits.queries import of_departments
-from registry.records.interview.script import page_url
+from registry.activities.consistency.queries import of_departments
+from registry.records.interview.question_definitions import page_url
 from registry.records.models import Proposal
 from registry.records.proposals.services import drafting, steps
 from registry.records.register.services.record_ends import end_record
@@ -22,7 +22,7 @@ from registry.records.states import Route
 from tests.ending import end_transaction
 from tests.home.dashboards import groups
 from tests.organization.factories import person
-from tests.organization.test_modules import switch_off
+from tests.organization.test_features import switch_off
 from tests.records import factories as made
 from tests.records.test_interview import answer_all, clerk_of, send, start
 from tests.records.test_interview_answers import answer

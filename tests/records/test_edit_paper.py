@@ -4,7 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.models import Paper, PaperAttachment, PaperSection

@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.printing import sheets

@@ -13,13 +13,13 @@ from django.db import transaction
 
 from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.permissions import RECORDS, Scope
 from nerima_core.organization.rules import NotPermitted
 from registry.records.contracts.services import contracts, supervision
 from registry.records.filings.services import reply_to_comment
-from registry.records.importing.services import completing
+from registry.records.importing.services import completion
 from registry.records.models import Checklist, Proposal
 from registry.records.papers.services import clauses, paper_errata, paper_parts, papers, policies, supplements
 from registry.records.papers.services.papers import PaperEntry
@@ -309,7 +309,7 @@ def attempts(proposal, record, actor):
             reason=REASON,
             actor=actor,
         ),
-        "complete_record": lambda: completing.complete_record(
+        "complete_record": lambda: completion.complete_record(
             record, values={"responsible": "収納課長"}, lock=record.lock, actor=actor
         ),
         "correct_record": lambda: amending.correct_record(

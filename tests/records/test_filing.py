@@ -9,7 +9,7 @@ from django.urls import reverse
 from docx import Document
 
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from registry.records.models import Proposal, RetentionPeriod

@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url, sheet_url

@@ -8,8 +8,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.meetings.services.meetings import cancel_meeting
-from nerima_core.common.fields import typed_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.fields import parse_date_input
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.assessments.models import WorkDepartment
 from registry.file_register.models import FileActivity
@@ -165,7 +165,7 @@ def test_the_day_to_submit_comes_from_the_lead_times_and_the_meetings_or_is_not_
     today = date(2026, 12, 1)
 
     def deadline(start="R9.4.1", kind=OUTSOURCING):
-        found = Deadlines(today).of([kind], typed_date(start))
+        found = Deadlines(today).of([kind], parse_date_input(start))
         return found.day, found.is_missed, "".join(found.reasons)
 
     assert deadline("")[:2] == deadline()[:2] == deadline("R8.12")[:2] == (None, False)

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, DepartmentKind, Role
 from registry.activities.transfers.services import transfer_activity
 from registry.records.register import flows

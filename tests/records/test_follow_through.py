@@ -5,10 +5,10 @@ from django.urls import reverse
 
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from registry.activities.misfits import queries
+from registry.activities.consistency import queries
 from registry.filing.timeline import timeline_of
 from registry.records.contracts.services.supervision import add_supervision
 from registry.records.proposals.services import settling

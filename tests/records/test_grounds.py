@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
 from registry.records.importing.record_tables import ProvisionResource

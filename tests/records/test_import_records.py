@@ -11,16 +11,16 @@ from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.cells import UnknownValueError
 from nerima_core.exchange.drafts import Draft
 from nerima_core.exchange.options import Options
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.contracts.services.partners import save_partners
-from registry.records.importing.services import completing
+from registry.records.importing.services import completion
 from registry.records.models import (
     LinkageVersion,
     OutOfPurposeUseVersion,
@@ -188,7 +188,7 @@ def test_the_old_file_again_undoes_nothing_that_was_done_since():
     bring("outsourcings", header, row)
     assert outcomes(bring("outsourcings", header, [*ROW, "USB", ""])) == ["changed"]
     office, record = person(Role.OFFICE), OutsourcingVersion.objects.get()
-    record = completing.complete_record(record, values={"purpose": "効率化"}, lock=record.lock, actor=office)
+    record = completion.complete_record(record, values={"purpose": "効率化"}, lock=record.lock, actor=office)
     respelt = [TAX, "収納課", "封入\n封かん", "見本印刷(株)", "2021/4/1", "USB", ""]
     assert outcomes(bring("outsourcings", header, respelt)) == ["same"]
     (draft,) = bring("outsourcings", header, row)

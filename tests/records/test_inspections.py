@@ -9,8 +9,8 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common.fields import typed_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.fields import parse_date_input
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.contracts.inspections import next_inspections, overdue_inspections
 from registry.records.contracts.services.supervision import add_supervision
@@ -82,7 +82,7 @@ def test_a_further_term_does_not_put_off_the_inspection_of_the_first():
 
 def test_a_migrated_record_counts_from_its_imported_visit_else_from_the_move():
     today = timezone.localdate()
-    migrated(OUTSOURCING, start=typed_date("H20.4.1"))
+    migrated(OUTSOURCING, start=parse_date_input("H20.4.1"))
     record = the_record(migrated(OUTSOURCING, last_inspected_on=date(2023, 7, 3)))
     first, second = due()
     assert (first, (second - today).days in {365, 366}) == (date(2024, 7, 3), True)

@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
 from registry.activities.corrections import correct_activity
@@ -13,7 +13,7 @@ from registry.activities.models import ActivityVersion
 from registry.activities.transfers.services import transfer_activity
 from registry.records.interview import pages as interview_pages
 from registry.records.interview import steps as interview_steps
-from registry.records.interview.script import page_url, questions_for
+from registry.records.interview.question_definitions import page_url, questions_for
 from registry.records.models import Proposal
 from registry.records.papers.layouts import offered
 from registry.records.papers.services.papers import create_paper
@@ -24,7 +24,7 @@ from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, PROVISION
 from tests.interviews import drawn_questions, served
 from tests.organization.factories import person
-from tests.organization.test_modules import switch_off
+from tests.organization.test_features import switch_off
 from tests.records.factories import change_of, decided, draft, edited, section, the_record
 from tests.registry.factories import registered_activity
 from tests.writes import nothing_written

@@ -7,13 +7,13 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
 from registry.records.filings.links import question_url
 from registry.records.filings.sheets import RecordSheet
-from registry.records.interview import script, stored
-from registry.records.interview.script import page_url
+from registry.records.interview import question_definitions, stored_answers
+from registry.records.interview.question_definitions import page_url
 from registry.records.interview.services import answer_questions
 from registry.records.models import Proposal
 from registry.records.proposals.services import drafting, steps
@@ -23,7 +23,7 @@ from registry.records.review.checks.running import check_file
 from registry.records.review.services.checks import answer_check
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION, kind_of
 from tests.organization.factories import person
-from tests.organization.test_modules import switch_off
+from tests.organization.test_features import switch_off
 from tests.records.factories import add_sheet, change_of, decided, draft, edited, section, the_record
 from tests.records.fragments import sheet_fragment
 from tests.records.test_interview import answer_all, clerk_of, send, start
@@ -36,7 +36,7 @@ KNOWN = {"sensitive_data": "no", "number_data": "none"}
 
 def answer(record, **given):
     """Make the choices, and remove any sheet that they bring."""
-    answers = {script.questions()[key]: [code] for key, code in given.items()}
+    answers = {question_definitions.questions()[key]: [code] for key, code in given.items()}
     record.refresh_from_db()
     before = record.proposal.records()
     answer_questions(record, questions=list(answers), values={}, answers=answers, lock=record.lock, actor=SYSTEM)
@@ -59,9 +59,9 @@ def offered(proposal):
 @pytest.mark.parametrize("code", KINDS)
 def test_no_check_is_passed_on_a_choice_that_is_unconfirmed(code):
     record = the_record(draft(KINDS[code], **KNOWN))
-    answer(record, **{one.key: "no" for one in script.questions_of(record) if one.when == "sheet"})
+    answer(record, **{one.key: "no" for one in question_definitions.questions_of(record) if one.when == "sheet"})
     assert waiting(record.proposal) == {}
-    for question in (one for one in script.questions_of(record) if one.choices):
+    for question in (one for one in question_definitions.questions_of(record) if one.choices):
         assert question.check in RULES or not question.settles
         with rolled_back():
             answer(record, **{question.key: "unconfirmed"})
@@ -114,7 +114,7 @@ def test_a_choice_whose_sentence_was_reworded_says_so_on_each_sheet_that_has_it(
         return [[line.label for line in RecordSheet(one, records).unprinted if line.note] for one in records]
 
     assert noted() == [[], []]
-    outsourcing, logs = proposal.records()[0], script.questions()["logs"]
+    outsourcing, logs = proposal.records()[0], question_definitions.questions()["logs"]
     (sentence,) = logs.sentences(logs.answer(outsourcing))
     edited(outsourcing, protection=outsourcing.protection.replace(sentence, "操作の記録は、毎日確認する。"))
     assert noted() == [[logs.label]] * 2
@@ -185,9 +185,13 @@ def test_what_the_guide_was_told_is_answered_on_the_sheets(client):
     told |= {"answered": "1", "kind": ["outsourcing", "out-of-purpose"], "connects": "yes", "uses_cloud": "no"}
     client.post(reverse("find_procedures", query=told), {"title": "見本"})
     outsourcing, linkage, use = Proposal.objects.get().records()
-    said = [script.questions()[key].words(one) for key, one in [("handover", outsourcing), ("cloud", linkage)]]
+    said = [
+        question_definitions.questions()[key].words(one) for key, one in [("handover", outsourcing), ("cloud", linkage)]
+    ]
     assert (said, "回線を通じて" in outsourcing.protection) == (["回線・クラウド", "保存しない"], True)
-    assert {outsourcing.volume, linkage.volume, script.questions()["persons"].words(use)} == {"1,000人以上10,000人未満"}
+    assert {outsourcing.volume, linkage.volume, question_definitions.questions()["persons"].words(use)} == {
+        "1,000人以上10,000人未満"
+    }
     assert {one.number_data for one in (outsourcing, linkage, use)} == {"specific"}
 
 
@@ -220,7 +224,7 @@ CELLS = {"subcontracting": "subcontracts", "handover": "media", "method": "contr
 def test_each_choice_reaches_its_cell_or_is_listed_as_not_printed(code):
     record = the_record(draft(KINDS[code]))
     before, prose = cells(record), {"outsourcing": "protection", "provision": "demanded_measures"}.get(code)
-    for question in (one for one in script.questions_of(record) if one.choices):
+    for question in (one for one in question_definitions.questions_of(record) if one.choices):
         for chosen in [*question.choices, "other:独自の回答"]:
             with rolled_back():
                 answer(record, **{question.key: chosen})
@@ -264,7 +268,7 @@ LINKS = {"over_outsourcing", "providing_department"}  # chosen rows; the sheet p
 @pytest.mark.parametrize("code", KINDS)
 def test_each_typed_answer_is_on_the_sheet_just_when_it_is_listed_as_printed(code):
     record = the_record(draft(KINDS[code]))
-    names = {name for one in script.questions_of(record) for name in one.names(record)} - LINKS
+    names = {name for one in question_definitions.questions_of(record) for name in one.names(record)} - LINKS
     for name in {"kinds", "use_forms", "grounds"} & names:  # their boxes open the brackets
         setattr(record, name, TYPED[name])
     for name in names:
@@ -290,7 +294,7 @@ def test_answers_stored_under_their_labels_are_kept_also_after_a_rewording(clien
     record = the_record(draft(LINKAGE, department=registered.department))
     record.answers = RELEASED
     record.save_as(SYSTEM, action="edit_record")
-    line = stored.fixture("interview")["questions"]["line"]
+    line = stored_answers.fixture("interview")["questions"]["line"]
     monkeypatch.setitem(line, "label", "通信の経路")
     monkeypatch.setitem(line["choices"], "dedicated", {"label": "専用線"})
     clerk_of(client, registered.department)
@@ -328,8 +332,8 @@ def test_an_interview_stopped_before_a_question_was_added_opens_its_page(client)
 
 
 def test_every_released_choice_still_has_its_code():
-    for key, released in stored.fixture("interview-released").items():
-        assert {*released["choices"].values()} <= {*script.questions()[key].choices}
+    for key, released in stored_answers.fixture("interview-released").items():
+        assert {*released["choices"].values()} <= {*question_definitions.questions()[key].choices}
 
 
 def test_a_change_keeps_the_answers_but_those_about_last_time():

@@ -3,7 +3,7 @@
 import pytest
 from lxml import html
 
-from registry.records.interview.script import page_url, questions
+from registry.records.interview.question_definitions import page_url, questions
 from registry.records.interview.services import answer_questions
 from registry.records.models import Proposal
 from registry.records.proposals.services.drafting import add_records

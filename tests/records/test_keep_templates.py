@@ -3,7 +3,7 @@
 import pytest
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from registry.records.sheets.services.templates import keep_templates
 from tests.records.cast import all_but, somebody

@@ -9,7 +9,7 @@ from django.db import transaction
 from django.urls import reverse
 
 from nerima_core.history.models import TrackedWrites
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import demo
 from nerima_core.organization.models import Department, Role, User, Ward
 from nerima_core.organization.municipality import organ_name

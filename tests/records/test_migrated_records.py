@@ -9,13 +9,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.fields import typed_date
+from nerima_core.common.fields import parse_date_input
 from nerima_core.common.wareki import PartialDate
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from registry.records.contracts.supervising import without_review
-from registry.records.importing.businesses import BusinessBook
+from registry.records.importing.activity_lookup import BusinessBook
 from registry.records.proposals.pace import days_to_decision
 from registry.records.register.services import endings, record_ends
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
@@ -55,7 +55,7 @@ def test_the_office_types_in_a_record_of_each_kind_once(client, section):
 def test_a_department_is_shown_what_its_records_lack_and_fills_it_in(client, section):
     record = the_record(migrated(PROVISION, department=section))
     migrated(LINKAGE)
-    migrated(OUTSOURCING, department=section, end=typed_date("R4.3.31"))
+    migrated(OUTSOURCING, department=section, end=parse_date_input("R4.3.31"))
     client.force_login(person(Role.CLERK, section))
     assert client.get(reverse("home")).context["inbox"].own.total == 1
     assert client.get(reverse("incomplete_record_list")).context["rows"] == [record]

@@ -5,7 +5,7 @@ import re
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from registry.records.models import Side
 from registry.records.papers.layouts import measure_side

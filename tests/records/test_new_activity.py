@@ -7,11 +7,11 @@ from django.utils import timezone
 
 from nerima_core.history import changes
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from registry.activities import services
-from registry.activities.misfits.queries import of_departments
+from registry.activities.consistency.queries import of_departments
 from registry.activities.models import ActivityVersion
 from registry.filing.procedure import transitions
 from registry.records.filings.links import question_url
@@ -46,7 +46,7 @@ NAME, NUMBER = LINKAGE_VALUES["activity_name"], "9003-77"
 
 
 def button(client, proposal):
-    step = current(client.get(proposal.get_absolute_url()).context["steps"])
+    step = current_step(client.get(proposal.get_absolute_url()).context["steps"])
     return step and step.button
 
 

@@ -6,8 +6,8 @@ from lxml import html
 
 from nerima_core.common.wareki import PartialDate
 from nerima_core.organization.models import Role
-from registry.records.importing.businesses import Business
-from registry.records.interview.script import questions
+from registry.records.importing.activity_lookup import ActivityReference
+from registry.records.interview.question_definitions import questions
 from registry.records.models import RenewalLine
 from registry.records.models.renewals import table_url
 from registry.records.sheets.kinds import OUTSOURCING
@@ -28,7 +28,7 @@ def old(client):
     department = made.section("保育課")
     client.force_login(person(Role.CLERK, department))
     version = registered_activity(department, number_as_printed="9004-06", items="氏名")
-    business = Business(version.activity_id, version.name, "9004-06")
+    business = ActivityReference(version.activity_id, version.name, "9004-06")
     return contract(department, "入力委託", business=business, end=PartialDate.of(LAST), partner_address="")
 
 

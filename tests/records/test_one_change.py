@@ -8,10 +8,10 @@ from django.utils import timezone
 from lxml import html
 
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.printing.models import SheetLayout
-from registry.activities.misfits import queries
+from registry.activities.consistency import queries
 from registry.activities.models import PlanChange
 from registry.activities.services import register_activity
 from registry.filing.plan_changes import services as plans

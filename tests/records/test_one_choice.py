@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.web.sheet_margins import read_sheet
+from nerima_core.web.sheet_cells import read_sheet
 from registry.activities.services import number_activity
 from registry.records.filings.links import question_url
 from registry.records.proposals.late_filings import MARK, late_filing

@@ -9,7 +9,7 @@ from lxml import html
 
 from nerima_core.organization.models import Role
 from registry.activities.models import ActivityVersion
-from registry.records.interview.script import page_url
+from registry.records.interview.question_definitions import page_url
 from registry.records.models import Proposal
 from registry.records.register.entry_sheet import entry_sheet
 from registry.records.review.checks.running import check_file

@@ -10,12 +10,12 @@ from django.utils import timezone
 
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.history.writing import SYSTEM, Write, writing
+from nerima_core.history.write_context import SYSTEM, WriteContext, writing
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from registry.activities.copies import jobs, queries
-from registry.activities.copies.services import undo_entry_update, update_entries
-from registry.activities.misfits import queries as misfits
+from registry.activities.consistency import queries as misfits
+from registry.activities.entry_updates import jobs, queries
+from registry.activities.entry_updates.services import undo_entry_update, update_entries
 from registry.activities.models import EntryUpdate
 from registry.filing.timeline import Plan, timeline_of
 from registry.records.filings.links import question_url
@@ -190,7 +190,7 @@ def test_a_sheet_of_an_earlier_release_keeps_its_words_and_the_next_one_has_the_
     day = SOON + timedelta(days=20)
     first = hand_over(until(kind, day - timedelta(days=1)))
     stored = renew(first, day)
-    with writing(Write(SYSTEM, "load_demo", "1.0.0")):
+    with writing(WriteContext(SYSTEM, "load_demo", "1.0.0")):
         models.QuerySet(kind.model).update(prints_partner_start=False)
     first.refresh_from_db()
     assert "この相手方との結合" not in printed(first)
@@ -383,7 +383,7 @@ def test_that_step_keeps_what_is_planned_and_under_way():
 
 def test_the_new_name_moves_with_its_filing_and_goes_when_that_is_called_off():
     sheet = rename(running(**OLD))
-    write = Write(SYSTEM, "move_day", "延期")
+    write = WriteContext(SYSTEM, "move_day", "延期")
     later = SOON + timedelta(days=5)
     timeline_of(sheet).move(Plan(sheet, SOON), later, write)
     assert [Partner.objects.get().name_on(day) for day in (SOON, later)] == [OLD["partner_name"], NEW_NAME]
@@ -435,7 +435,7 @@ def test_the_upgrade_keeps_each_period_and_gives_one_company_one_row():
         settling.accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), Route.NOTIFICATION))
         sheets += proposal.records()
     others = [running(LINKAGE, **OLD), running(PROVISION, partner_name="各医療機関")]
-    with writing(Write(SYSTEM, "load_demo", "1.0.0")):
+    with writing(WriteContext(SYSTEM, "load_demo", "1.0.0")):
         for kind in PARTNER_KINDS:
             unset = {"may_name_partner": False, "prints_partner_start": False}
             models.QuerySet(kind.model).update(partner=None, partner_turn=None, **unset)

@@ -18,17 +18,17 @@ from lxml import html
 
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
-from nerima_core.web.sheet_margins import read_sheet
+from nerima_core.web.sheet_cells import read_sheet
 from nerima_privacy.reports.holdings import REGISTERS, holdings
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity
 from registry.filing.plan_changes.services import accept_plan_change
 from registry.filing.timeline import Plan
 from registry.records.contracts.services import renewals
-from registry.records.partners.changes import PartnerChange
 from registry.records.partners.names import partner_named
+from registry.records.partners.replacements import PartnerChange
 from registry.records.proposals.services import drafting, settling, steps
 from registry.records.register.services import amending, record_ends
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING

@@ -15,7 +15,7 @@ from incidents.cases.forms.registered import registered_fields
 from incidents.cases.links import linked
 from incidents.models import Incident
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
@@ -27,7 +27,7 @@ from registry.file_register.services.steps import abolish_personal_file, revise_
 from registry.filing.procedure.corrections import correct_abolition, undo_abolition
 from registry.records import upgrading
 from registry.records.contracts.services import renewals
-from registry.records.importing.businesses import Business
+from registry.records.importing.activity_lookup import ActivityReference
 from registry.records.models import Proposal
 from registry.records.models.record_versions import OWNER
 from registry.records.proposals.services import steps, undoing
@@ -56,7 +56,7 @@ WHY = {"reason": REASON, "actor": SYSTEM}
 def build():
     old, new = section("収納課"), section("税務課")
     version = registered_activity(old, number_as_printed=NUMBER)
-    business = Business(version.activity_id, version.name, NUMBER)
+    business = ActivityReference(version.activity_id, version.name, NUMBER)
     giver, record = person(Role.CLERK, old), the_record(made.migrated(department=old, business=business))
     end = record_ends.end_record(record, title="終了", ends_on=TODAY - timedelta(days=10), reason=REASON, actor=giver)
     return SimpleNamespace(

@@ -11,10 +11,10 @@ from PIL import Image
 from nerima_core.files.forms import Upload
 from nerima_core.files.models import StoredFile
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.printing import imprint, output, pdf, sheets
-from nerima_core.printing.joining import Part, join
+from nerima_core.printing import document_info, output, pdf, sheets
+from nerima_core.printing.pdf_concatenation import PdfPart, join
 from registry.records.contracts.services.partners import create_partner, edit_partner
 from registry.records.models import Attachment, PaperAttachment
 from registry.records.papers.packet import print_packet
@@ -149,7 +149,7 @@ def test_the_page_prints_the_whole_and_asks_the_table(client):
 def test_nothing_to_join_is_a_fault():
     with pytest.raises(ValueError, match="nothing"):
         join([], title="資料")
-    assert join([Part("一", a_pdf("頁"))], title="資料").startswith(b"%PDF-")
+    assert join([PdfPart("一", a_pdf("頁"))], title="資料").startswith(b"%PDF-")
 
 
 class TestAPaperWithAFigure:
@@ -203,7 +203,7 @@ def test_a_name_in_the_text_is_no_address():
     sheet = sheets.get(PAPER)
     fragment = sheets.render_fragment(sheet, sheet.values(paper), layout())
     assert "<img" not in fragment
-    assert pdf.write(pdf.document([fragment], "x", imprint.current())).refused == []
+    assert pdf.write(pdf.document([fragment], "x", document_info.current())).refused == []
 
 
 NTT = "株式会社NTTデータ"

@@ -11,7 +11,7 @@ from django.utils import timezone
 from lxml import html
 
 from disclosures.cases.services.erasing import erase_request
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.signin import buffering
 from nerima_core.signin.models import FormBuffer

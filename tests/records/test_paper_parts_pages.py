@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import Proposal
 from registry.records.states import Status

@@ -8,7 +8,7 @@ from docx import Document
 from docx.table import _Cell
 
 from nerima_core.printing import sheets
-from nerima_core.printing.prose.cleaning import BAR
+from nerima_core.printing.prose.paste_cleanup import BAR
 from nerima_core.printing.word.files import as_docx
 from registry.records.papers.sheets import PAPER_SHEET
 from tests.printing.papers import fold

@@ -4,15 +4,15 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
-from registry.activities.copies import queries
+from registry.activities.entry_updates import queries
 from registry.records.contracts.services.partners import create_partner, edit_partner
 from registry.records.filings.links import question_url
 from registry.records.models import Partner
-from registry.records.partners.changes import changes_partner
+from registry.records.partners.replacements import changes_partner
 from registry.records.proposals.services import steps
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
 from tests.ending import end_transaction

@@ -6,9 +6,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from registry.records.filings.links import question_url
 from registry.records.proposals.services import drafting, steps
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
@@ -28,7 +28,7 @@ def own(role, proposal):
 def next_step(client, proposal):
     """The label of the page's one primary button; None without one."""
     page = client.get(proposal.get_absolute_url())
-    step = current(page.context["steps"])
+    step = current_step(page.context["steps"])
     assert page.text.count("btn-p") == bool(step)
     return step and step.button.label
 

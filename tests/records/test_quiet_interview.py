@@ -5,7 +5,7 @@ from django.urls import reverse
 from lxml import html
 
 from nerima_core.organization.models import Role
-from registry.records.interview.script import page_url
+from registry.records.interview.question_definitions import page_url
 from registry.records.models.out_of_purpose import Confirmation
 from registry.records.review.checks.running import check_file
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING

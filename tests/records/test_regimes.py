@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
 from registry.records.models import ActGround, Ground

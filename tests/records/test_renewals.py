@@ -11,7 +11,7 @@ from lxml import html
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
@@ -20,7 +20,7 @@ from registry.activities.transfers.services import transfer_activity
 from registry.records.contracts.forms.renewals import RenewalForm
 from registry.records.contracts.services import renewals
 from registry.records.contracts.yearly_contracts import _last_day, contracts_of
-from registry.records.importing.businesses import Business
+from registry.records.importing.activity_lookup import ActivityReference
 from registry.records.models import OutsourcingVersion, Proposal, RenewalBatch
 from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.services import undoing
@@ -44,7 +44,7 @@ TABLE, WHY = "/renewals/", "見本の理由"
 def build():
     own, other = section("収納課"), section("税務課")
     business = registered_activity(own, number_as_printed="9004-06")
-    activity = Business(business.activity_id, business.name, "9004-06")
+    activity = ActivityReference(business.activity_id, business.name, "9004-06")
     return SimpleNamespace(
         own=own,
         other=other,

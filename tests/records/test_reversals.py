@@ -6,16 +6,16 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common.fields import typed_date
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.fields import parse_date_input
+from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.common.wareki import PartialDate
 from nerima_core.exchange import importing, registers
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from registry.records.contracts.services import contracts, supervision
-from registry.records.importing.services import completing
+from registry.records.importing.services import completion
 from registry.records.models import Confirmation, OutsourcingVersion
 from registry.records.proposals.services import drafting, settling, steps
 from registry.records.register.services import amending, endings, reversals
@@ -94,7 +94,11 @@ def test_a_record_said_to_end_is_asked_about_again(client):
 
 def test_chosen_fields_of_a_contract_are_emptied_also_in_a_change_but_not_what_was_approved_or_corrected(client):
     record, office = the_record(made.decided(OUTSOURCING, contract_method="入札")), person(Role.OFFICE)
-    values = {"contract_number": "第1号", "contract_renewal": "yearly", "return_certificate_on": typed_date("R5.4.1")}
+    values = {
+        "contract_number": "第1号",
+        "contract_renewal": "yearly",
+        "return_certificate_on": parse_date_input("R5.4.1"),
+    }
     record = contracts.record_contract(record, values=values, lock=record.lock, actor=office)
     change = made.change_of(record)
     amending.correct_record(record, values={"contract_number": "第2号"}, reason=REASON, lock=record.lock, actor=office)
@@ -108,10 +112,10 @@ def test_chosen_fields_of_a_contract_are_emptied_also_in_a_change_but_not_what_w
 
 def test_what_a_department_completed_is_missing_again(client):
     record = the_record(made.migrated(PROVISION))
-    clerk, missing = clerk_of(record), completing.missing_fields(record)
-    completing.complete_record(record, values={"items": "氏名", "kinds": ["health"]}, lock=0, actor=clerk)
+    clerk, missing = clerk_of(record), completion.missing_fields(record)
+    completion.complete_record(record, values={"items": "氏名", "kinds": ["health"]}, lock=0, actor=clerk)
     assert not undo(client, "undo_completion", record, clerk, names=["items", "kinds"])
-    assert completing.missing_fields(record) == missing
+    assert completion.missing_fields(record) == missing
 
 
 def imported(office):

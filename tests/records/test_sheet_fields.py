@@ -4,9 +4,9 @@ import pytest
 
 from nerima_core.printing import sheets
 from nerima_core.printing.seeds import read_seeds
-from nerima_core.web.sheet_margins import cells_of
+from nerima_core.web.sheet_cells import cells_of
 from registry.records.importing import record_tables
-from registry.records.interview.script import questions
+from registry.records.interview.question_definitions import questions
 from registry.records.sheets.kinds import KINDS
 
 pytestmark = pytest.mark.parametrize("kind", KINDS.values(), ids=KINDS)

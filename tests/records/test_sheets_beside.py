@@ -5,11 +5,11 @@ from django.contrib.messages import get_messages
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
 from registry.records.interview.cells import question_of
-from registry.records.interview.script import page_url
+from registry.records.interview.question_definitions import page_url
 from registry.records.interview.services import answer_questions
 from registry.records.interview.steps import questions_left
 from registry.records.proposals.services import steps

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.proposals.services import steps
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE

@@ -10,16 +10,16 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
-from nerima_core.history.writing import SYSTEM, Write
+from nerima_core.history.write_context import SYSTEM, WriteContext
 from nerima_core.organization import reassignment, rules
 from nerima_core.organization.models import Assignment, OrganizationChange, Role
-from nerima_core.organization.moves.cancellations import cancel_change
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.staff_moves.cancellations import cancel_change
 from nerima_privacy.reports.holdings import holdings
 from registry.activities.models import ActivityVersion, CollectingForm
 from registry.activities.purpose_notices.services import edit_purpose_notice
 from registry.activities.services import register_activity, request_activity_abolition
-from registry.activities.transfers.holders import split_heirs_of_each
+from registry.activities.transfers.responsible_departments import split_heirs_of_each
 from registry.activities.transfers.services import transfer_activity, undo_activity_transfer
 from registry.activities.transfers.splits import follow_splits
 from registry.file_register import duties
@@ -30,7 +30,7 @@ from registry.filing.procedure import transitions
 from registry.filing.procedure.corrections import undo_abolition
 from registry.records import upgrading
 from registry.records.contracts.yearly_contracts import marked_lines, open_batch
-from registry.records.importing.businesses import Business
+from registry.records.importing.activity_lookup import ActivityReference
 from registry.records.models import RenewalBatch
 from registry.records.planning.registrations import unlinked
 from registry.records.planning.services.activity_transfers import follow_split
@@ -149,7 +149,7 @@ def test_file_and_records_follow_their_activity_and_the_totals_stay(ward):
 def test_following_an_activity_takes_no_query_for_each_other_sheet_of_its_proposals(ward, django_assert_num_queries):
     proposal = made.draft(OUTSOURCING, department=ward.old, activity_number=OTHER)
     made.add_sheet(proposal, OUTSOURCING, activity_number=SIBLING)
-    write = Write(SYSTEM, "reorganize", WHY["reason"])
+    write = WriteContext(SYSTEM, "reorganize", WHY["reason"])
     with CaptureQueriesContext(connection) as with_two_sheets:
         follow_split(ward.other.activity_id, {}, write)
     made.add_sheet(proposal, OUTSOURCING, activity_number=SIBLING, partner_name="三つ目の相手方")
@@ -289,7 +289,7 @@ def test_a_sheet_that_gets_its_activity_after_the_split_follows_at_once(ward, wa
 def test_each_half_goes_on_with_its_own_lines_of_an_open_renewal(ward, has_loose):
     its = [(ward.business, NUMBER), (ward.other, OTHER), (ward.business, NUMBER)]
     one, other, third = (
-        contracts.contract(ward.old, f"委託{at}", business=Business(version.activity_id, version.name, number))
+        contracts.contract(ward.old, f"委託{at}", business=ActivityReference(version.activity_id, version.name, number))
         for at, (version, number) in enumerate(its)
     )
     if has_loose:

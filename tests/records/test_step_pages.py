@@ -9,7 +9,7 @@ from django.utils import timezone
 from lxml import html
 
 from nerima_core.history.page_tokens import FIELD
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import OutOfPurposeUseVersion
 from registry.records.papers.services.papers import remove_paper

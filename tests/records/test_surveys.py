@@ -8,7 +8,7 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize

@@ -6,7 +6,7 @@ import pytest
 from django.utils import timezone
 
 from nerima_core.history.versions import in_force_on
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.services import succeed
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion

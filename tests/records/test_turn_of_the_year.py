@@ -7,14 +7,14 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.transfers.services import transfer_activity
 from registry.filing.plan_changes import services as plans
 from registry.filing.timeline import Plan
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.services import renewals
-from registry.records.importing.services.completing import missing_fields
+from registry.records.importing.services.completion import missing_fields
 from registry.records.models import OutsourcingVersion, RenewalBatch
 from registry.records.proposals.services import settling, steps
 from registry.records.register.services.record_ends import end_record

@@ -7,9 +7,9 @@ from django import forms
 from django.http import QueryDict
 from django.urls import reverse
 
-from nerima_core.common import sent_texts
-from nerima_core.common.rows import RowsFormField
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common import submitted_input
+from nerima_core.common.row_fields import RowsFormField
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
 from registry.records.interview.cells import all_questions
@@ -152,6 +152,6 @@ def test_a_form_that_is_gone_names_the_columns_of_a_row_too():
     form = forms.Form()
     form.fields["rows"] = RowsFormField(columns=SUBCONTRACTS, label="再委託")
     sent = QueryDict(
-        urlencode({sent_texts.FIELD: sent_texts.labels_of(form), "rows.name": "見本運送", "rows.work": ""})
+        urlencode({submitted_input.FIELD: submitted_input.labels_of(form), "rows.name": "見本運送", "rows.work": ""})
     )
-    assert sent_texts.typed_in(sent) == [("rows.name", "再委託", "再委託先：見本運送")]
+    assert submitted_input.typed_in(sent) == [("rows.name", "再委託", "再委託先：見本運送")]

@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.wareki import parse
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from registry.records.interview.script import page_url, questions_of
+from registry.records.interview.question_definitions import page_url, questions_of
 from registry.records.models import Proposal
 from registry.records.papers import extracting
 from registry.records.papers.layouts import sections_of, unfinished

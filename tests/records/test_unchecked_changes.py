@@ -8,14 +8,14 @@ from django.utils import timezone
 
 from councils.meetings.services.convening import convene_meeting
 from nerima_core.dispatches.models import Dispatch, Mode
-from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import AccessChange, Role
 from nerima_core.organization.paper_approvals import SKIPPED, PaperApproval
-from oversight.audits.trail import backlog, indexing, unchecked
+from oversight.audits.trail import backlog, indexing, unreviewed_changes
 from registry.activities.services import abolish_activity, register_activity, request_activity_abolition
 from registry.filing.procedure import transitions
-from registry.records.importing.services.completing import complete_record
+from registry.records.importing.services.completion import complete_record
 from registry.records.proposals.services import settling, steps
 from tests.councils.factories import TermFactory, meeting_of
 from tests.dispatches.desk import choose
@@ -35,7 +35,7 @@ def listed():
     end_transaction()
     indexing.complete()
     days = [timezone.localdate()] * 2
-    kinds = unchecked.without_second_person(*days) | unchecked.without_procedure(*days)
+    kinds = unreviewed_changes.without_second_person(*days) | unreviewed_changes.without_procedure(*days)
     return [(kind, row.register.partition(".")[2], row.record) for kind, rows in kinds.items() for row in rows]
 
 
@@ -131,7 +131,7 @@ def test_a_paper_that_nobody_approved_in_the_application_is_listed_once(mode, ki
     choose(mode)
     today = timezone.localdate()
     meeting = meeting_of(TermFactory(), held_on=today + timedelta(20))
-    given = Particulars(approved_on=today, approver="総務部長") if mode == Mode.RECORDED else Particulars()
+    given = IssueDetails(approved_on=today, approver="総務部長") if mode == Mode.RECORDED else IssueDetails()
     convene_meeting(meeting, actor=person(Role.SECRETARIAT), particulars=given)
     assert listed() == [(kind, "dispatch", Dispatch.objects.get().pk)]
 
@@ -144,7 +144,7 @@ def test_an_approval_that_was_typed_on_a_later_day_is_listed_apart():
         written_by(officer, department), actor=officer, on_paper=approval, on=timezone.localdate()
     )
     choose(Mode.RECORDED)
-    given = Particulars(approved_on=today - timedelta(3), approver="総務部長")
+    given = IssueDetails(approved_on=today - timedelta(3), approver="総務部長")
     convene_meeting(
         meeting_of(TermFactory(), held_on=today + timedelta(20)), actor=person(Role.SECRETARIAT), particulars=given
     )

@@ -9,10 +9,10 @@ from django.utils import timezone
 
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
-from registry.records.importing.businesses import Business
+from registry.records.importing.activity_lookup import ActivityReference
 from registry.records.models import Linkage, Proposal
 from registry.records.proposals.services import steps
 from registry.records.proposals.services.conditions import fulfil_conditions, undo_fulfilment
@@ -212,7 +212,7 @@ def test_a_record_that_was_migrated_beside_another_does_not_keep_its_end_from_be
     record = the_record(proposal_in("notified", department=cast[0]))
     end = end_record(record, title="終了", ends_on=date(2024, 3, 31), reason=REASON, actor=SYSTEM)
     factories.migrated(
-        department=cast[0], business=Business(None, record.activity_name), partner_name=record.partner_name
+        department=cast[0], business=ActivityReference(None, record.activity_name), partner_name=record.partner_name
     )
     undo_acceptance(factories.accepted_under_the_act(end), reason=REASON, actor=SYSTEM)
     assert the_record(record.proposal).valid_to is None

@@ -2,9 +2,9 @@
 
 from django.utils import timezone
 
-from registry.activities.misfits import queries
-from registry.activities.misfits.rules import all_rules
-from registry.activities.misfits.services import dismiss_misfit
+from registry.activities.consistency import queries
+from registry.activities.consistency.rules import all_rules
+from registry.activities.consistency.services import dismiss_misfit
 from registry.activity_filing.comment_services import comment_on_cell
 from registry.filing.plan_changes import services as plans
 from registry.filing.procedure import transitions

@@ -5,7 +5,7 @@ import uuid
 from datetime import date
 from typing import Any
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
 from registry.activities import services
 from registry.activities.models import Activity, ActivityVersion

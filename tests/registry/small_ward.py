@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department
 from tests.client import Client
 from tests.organization.factories import DepartmentFactory, UserFactory, person

@@ -8,7 +8,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from nerima_core.exchange.lives import Life
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.activities.migrating import migrate_activities
 from registry.activities.services import abolish_activity, register_activity
 from tests.ending import end_transaction

@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.stories import Story
+from nerima_core.history.record_history import RecordHistory
 from registry.filing.procedure import transitions
 from registry.filing.timeline import timeline_of
 from tests.public.factories import public_policy
@@ -53,7 +53,7 @@ def test_a_start_that_was_called_off_and_a_duplicate_are_called_what_they_are(wa
             assert sentence in shown
             for words in (untrue, "取り下げられ", "未登録", "保有を始めた", "掲載の要否"):
                 assert words not in shown
-            (chapter,) = Story(timeline_of(row).versions(row)).chapters
+            (chapter,) = RecordHistory(timeline_of(row).versions(row)).chapters
             assert chapter.state != "取下げ"
 
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.organization.models import Role
-from registry.records.importing.businesses import Business
+from registry.records.importing.activity_lookup import ActivityReference
 from registry.records.sheets.kinds import KINDS
 from tests.file_register.factories import registered_file
 from tests.organization.factories import person
@@ -26,7 +26,7 @@ RECORD_LISTS = {kind.list_page: kind for kind in KINDS.values()}
 def test_an_entry_for_next_month_is_found_marked_and_not_counted(route):
     day = timezone.localdate() + timedelta(days=30)
     if route in RECORD_LISTS:
-        migrated(RECORD_LISTS[route], business=Business(None, NAME), start=PartialDate.of(day))
+        migrated(RECORD_LISTS[route], business=ActivityReference(None, NAME), start=PartialDate.of(day))
     else:
         (registered_activity if route == "activity_list" else registered_file)(name=NAME, on=day)
     visitor = Visitor(person(Role.CLERK))

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from registry.activities.models import ActivityVersion, CollectingForm

@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.reports.holdings import holdings
 from registry.activities import corrections, services
@@ -19,7 +19,7 @@ from registry.file_register.services import steps as file_steps
 from registry.file_register.services.corrections import FILES
 from registry.filing.procedure import corrections as procedure
 from registry.filing.procedure import transitions
-from registry.filing.procedure.undo_effects import BuiltUpon
+from registry.filing.procedure.undo_effects import UndoBlocked
 from registry.filing.procedure.withdrawals import undo_withdrawal
 from tests.file_register import factories as file_factories
 from tests.registry import factories
@@ -110,7 +110,7 @@ def test_an_undone_abolition_leaves_periods_and_counts_as_before_and_both_steps_
     assert (kind.periods(first), counts(), kind.register.abolition(version)) == ([(FIRST, None)], before, (None, ""))
     assert [row.action for row in version.history.all()[:2]] == [kind.register.undo_abolition, f"abolish_{kind.word}"]
     assert ward.people["担当"].notices.filter(text__contains="廃止が取り消されました").count() == 1
-    with refused(BuiltUpon, "廃止されていません"):
+    with refused(UndoBlocked, "廃止されていません"):
         kind("undo_abolition", version)
     assert kind.changed(version).valid_from == CHANGED
 
@@ -152,7 +152,7 @@ def test_a_registration_is_not_undone_under_a_later_step(kind, first):
     ]:
         with rolled_back(words):
             later(first)
-            with refused(BuiltUpon, words):
+            with refused(UndoBlocked, words):
                 kind("undo_registration", first)
 
 
@@ -242,14 +242,14 @@ def test_a_withdrawal_stands_against_the_other_side_and_once_the_register_has_go
     clerk, office = ward.people["担当"], ward.people["情報公開課"]
     draft = kind.step("withdraw", kind.factories.change_of(first), reason="誤り")
     sent = kind.step("submit", kind.factories.change_of(first))
-    with refused(BuiltUpon, "別の変更"):
+    with refused(UndoBlocked, "別の変更"):
         kind("undo_withdrawal", draft)
     transitions.withdraw(sent, reason="誤り", actor=office)
     for version, actor, words in [(draft, office, "所管課が取り消します"), (sent, clerk, "情報公開課が取り消します")]:
-        with refused(BuiltUpon, words):
+        with refused(UndoBlocked, words):
             kind("undo_withdrawal", version, actor=actor)
     for step, words in [(kind.abolished, "先に廃止"), (kind.changed, "改めて起案")]:
         with rolled_back():
             step(first)
-            with refused(BuiltUpon, words):
+            with refused(UndoBlocked, words):
                 kind("undo_withdrawal", sent)

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from registry.activities.collecting import FormEntry, edit_collecting_forms
 from registry.activities.models import CollectingForm

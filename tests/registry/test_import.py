@@ -11,7 +11,7 @@ from tablib import Dataset
 from nerima_core.exchange import registers
 from nerima_core.exchange.drafts import Outcome
 from nerima_core.exchange.lives import COPIED, Life
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.services import succeed
 from registry.activities.migrating import migrate_activities

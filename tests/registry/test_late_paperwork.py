@@ -10,7 +10,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.versions import in_force_on
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_privacy.reports.holdings import holdings
@@ -22,7 +22,7 @@ from registry.file_register.services.publishing import publish_file_entry
 from registry.filing.plan_changes import services as plans
 from registry.filing.plan_changes.plan_references import PlanGone
 from registry.filing.timeline import timeline_of
-from registry.records.misfits import MissingCertificates
+from registry.records.consistency_rules import MissingCertificates
 from registry.records.models import SurveyRow
 from registry.records.proposals.services import settling, steps
 from registry.records.register.services.amending import correct_record

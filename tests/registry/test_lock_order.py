@@ -8,7 +8,7 @@ from threading import Event
 import pytest
 from django.db import connection, connections, transaction
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.activities import services
 from registry.activities.models import Activity, ActivityVersion, PlanChange
 from registry.activities.transfers.services import transfer_activity

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.activities.models import ActivityVersion, CollectingForm
 from registry.activities.moving import OWN_FIELDS, move_activity
 from registry.activities.statistics import registration_status

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from councils.members.services.members import begin_term
 from councils.models import Term
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.models import Activity
 from registry.activities.services import number_activity

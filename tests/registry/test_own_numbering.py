@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from nerima_core.common import municipality
 from nerima_core.common.business_number import BusinessNumberError, parse_as
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from registry.activities.models import Activity
 from tests.organization.factories import DepartmentFactory, person

@@ -10,16 +10,16 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.stories import Story
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.record_history import RecordHistory
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import reorganize
 from registry.activities import services
-from registry.activities.copies import queries as copies
-from registry.activities.copies.jobs import finish_without_job
-from registry.activities.copies.services import update_entries
-from registry.activities.misfits import queries
+from registry.activities.consistency import queries
+from registry.activities.entry_updates import queries as copies
+from registry.activities.entry_updates.jobs import finish_without_job
+from registry.activities.entry_updates.services import update_entries
 from registry.activities.models import ActivityVersion, PlanChange
 from registry.file_register.services.drafting import create_personal_file, edit_personal_file
 from registry.file_register.services.steps import abolish_personal_file, revise_personal_file
@@ -27,7 +27,7 @@ from registry.filing.plan_changes import services as plans
 from registry.filing.procedure import transitions
 from registry.filing.procedure.corrections import undo_abolition, undo_registration
 from registry.filing.timeline import timeline_of
-from registry.records.misfits import MissingCertificates
+from registry.records.consistency_rules import MissingCertificates
 from registry.records.proposals.services import settling, steps, undoing
 from registry.records.register.services.amending import revise_record
 from registry.records.register.services.consents import undo_consent_withdrawal, withdraw_consent
@@ -42,7 +42,7 @@ from tests.organization.one_officer import assert_approved_on_paper, choose_one_
 from tests.records import factories as made
 from tests.registry.answers import request_plan_change
 from tests.registry.factories import registered_activity, submitted_activity, submitted_change_of
-from tests.registry.test_misfits import notified
+from tests.registry.test_consistency import notified
 from tests.registry.test_relations import sheet
 from tests.reverses.running import clock
 from tests.seeds import seed_layouts
@@ -564,7 +564,7 @@ def test_a_superseded_version_leaves_no_gap_in_the_numbers(ward, code):
     row = entry(ward, code)
     change(ward, row, APRIL, responsible="四月の課長")
     change(ward, row, FEBRUARY, purpose="二月の目的")
-    chapters = Story(timeline_of(row).versions(row)).chapters
+    chapters = RecordHistory(timeline_of(row).versions(row)).chapters
     assert [one.name for one in chapters if one.period] == ["第3版", "第2版", "第1版"]
     assert [one.name[:3] for one in chapters if not one.period] == ["変更案"]
 

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import corrections, services
 from registry.activities.collecting import FormEntry, edit_collecting_forms

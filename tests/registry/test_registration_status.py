@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from nerima_core.common import fiscal_year
 from nerima_core.exchange.lives import Life
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.migrating import migrate_activities
 from registry.activities.models import ActivityVersion

@@ -10,14 +10,14 @@ from django.utils import timezone
 from lxml import html
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
+from registry.activities.consistency import queries
+from registry.activities.consistency.relations import Relation, foreseen
+from registry.activities.consistency.rules import all_rules
+from registry.activities.consistency.services import dismiss_misfit
 from registry.activities.corrections import correct_activity
-from registry.activities.misfits import queries
-from registry.activities.misfits.relations import Relation, foreseen
-from registry.activities.misfits.rules import all_rules
-from registry.activities.misfits.services import dismiss_misfit
 from registry.activities.models import ActivityVersion
 from registry.activities.services import register_activity
 from registry.file_register.services.steps import register_personal_file, revise_personal_file
@@ -31,7 +31,7 @@ from tests.file_register import factories as files
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.registry.factories import activity_draft, registered_activity, submitted_change_of
-from tests.registry.test_misfits import GOES_ON, browser, end, notified, tasks, url_of
+from tests.registry.test_consistency import GOES_ON, browser, end, notified, tasks, url_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 from lxml import html
 
 from nerima_core.common.wareki import PartialDate
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.services import abolish_activity
 from registry.activities.transfers.services import transfer_activity
@@ -26,7 +26,7 @@ from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.contracts import approve_as_shown, contract, requested
 from tests.registry.factories import registered_activity
-from tests.registry.test_misfits import browser, end, in_force, marks, notified, tasks, url_of
+from tests.registry.test_consistency import browser, end, in_force, marks, notified, tasks, url_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import rolled_back

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.rules import NotPermitted
 from registry.activities.models import ActivityVersion
 from registry.activities.services import register_activity, revise_activity

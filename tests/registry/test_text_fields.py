@@ -3,8 +3,8 @@
 import pytest
 
 from nerima_core.common.fields import PartialDateField
-from nerima_core.common.rows import RowsField
-from registry.activities.copies.sources import copied_fields
+from nerima_core.common.row_fields import RowsField
+from registry.activities.entry_updates.sources import copied_fields
 from registry.activities.models import ActivityVersion
 from registry.file_register.models import PersonalFileVersion
 from registry.records.register.facts import _FROM_REGISTERS

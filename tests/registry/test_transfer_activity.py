@@ -13,7 +13,7 @@ from lxml import html
 
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange import batches
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import housekeeping
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
@@ -25,7 +25,7 @@ from registry.activities.services import abolish_activity, register_activity
 from registry.activities.transfers.services import NotTransferable, transfer_activity, undo_activity_transfer
 from registry.file_register.services.steps import abolish_personal_file
 from registry.filing.procedure.corrections import correct_abolition, undo_abolition, undo_registration
-from registry.filing.procedure.undo_effects import BuiltUpon
+from registry.filing.procedure.undo_effects import UndoBlocked
 from registry.records.papers.packet import record_parts
 from registry.records.register.services.amending import revise_record
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
@@ -154,7 +154,7 @@ def test_an_undo_restores_every_row_whatever_the_day(ward):
             undo_activity_transfer(moved, **WHY)
             assert state() == before
             assert all("取り消されました" in user.notices.first().text for user in (ward.giver, ward.taker))
-            with refused(BuiltUpon, "既に取り消されています"):
+            with refused(UndoBlocked, "既に取り消されています"):
                 undo_activity_transfer(moved, **WHY)
 
 
@@ -225,7 +225,7 @@ def test_transfers_are_undone_newest_first(ward):
     before, first = state(), transfer(ward)
     back = transfer(ward, TODAY, ward.old)
     assert powers(ward, ward.giver) == {True}
-    with refused(BuiltUpon, "新しい移管から"):
+    with refused(UndoBlocked, "新しい移管から"):
         undo_activity_transfer(first, **WHY)
     undo_activity_transfer(back, **WHY)
     undo_activity_transfer(first, **WHY)
@@ -244,7 +244,7 @@ def test_it_is_not_undone_once_the_new_department_has_gone_on(ward):
     ]:
         with rolled_back(words):
             go_on()
-            with refused(BuiltUpon, words):
+            with refused(UndoBlocked, words):
                 undo_activity_transfer(moved, **WHY)
 
 

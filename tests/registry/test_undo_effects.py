@@ -7,14 +7,14 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from registry.activities import corrections, services
 from registry.activities.collecting import FormEntry
 from registry.filing.procedure import transitions
 from registry.filing.procedure.corrections import correct_day, undo_abolition, undo_registration
-from registry.filing.procedure.undo_effects import BuiltUpon
+from registry.filing.procedure.undo_effects import UndoBlocked
 from registry.records.planning.services import linking
 from registry.records.register.services.record_ends import end_activity_records
 from registry.records.sheets.kinds import LINKAGE
@@ -138,7 +138,7 @@ def test_a_first_registration_is_not_undone_under_what_names_the_business(busine
     ]:
         with rolled_back(words):
             build()
-            with refused(BuiltUpon, words):
+            with refused(UndoBlocked, words):
                 undo_registration(business, **WHY)
 
 
@@ -171,7 +171,7 @@ def test_an_end_that_is_before_the_council_holds_the_undo_back_unless_it_shall_s
     record, proposal = ending
     records.carry_on(records.accepted_under_the_act(proposal), Status.SCHEDULED)
     services.abolish_activity(business, on=ENDED, **WHY)
-    with refused(BuiltUpon, "審議会に付議されています"):
+    with refused(UndoBlocked, "審議会に付議されています"):
         undo_abolition(business, **WHY)
     assert undo_abolition(business, alone=True, **WHY).valid_to is None
     record.refresh_from_db()

@@ -9,7 +9,7 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from nerima_core.exchange.lives import Entry, Life
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.activities.migrating import ActivityWriter, migrate_activities
 from registry.activities.models import ActivityVersion
 from registry.activities.moving import move_activity

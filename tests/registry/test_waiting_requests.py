@@ -14,7 +14,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.files import scanning
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Write
+from nerima_core.history.write_context import SYSTEM, WriteContext
 from nerima_core.organization.reorganizing import reorganize
 from nerima_privacy.reports.holdings import holdings
 from registry.activities import services
@@ -161,7 +161,7 @@ class Entry:
                 last, values={"responsible": "正しい課長"}, reason=WHY, lock=last.lock, actor=self.ward.office
             )
         else:
-            write = Write(self.ward.office, self.timeline.correct, WHY)
+            write = WriteContext(self.ward.office, self.timeline.correct, WHY)
             corrections.correct(self.timeline, last, write, values={"name": "正しい名称"}, lock=last.lock)
 
     def correct_day(self):

@@ -3,16 +3,16 @@
 from datetime import date
 from typing import Any
 
-from incidents.account.standing import unready
 from incidents.models import IncidentStatus, YearlyTable
+from incidents.public_explanation.status import unready
 from incidents.publication import yearly
 from incidents.publication.services.yearly_tables import edit_yearly_table
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.printing.models import SheetLayout
 from nerima_privacy.reports.models import AnnualReport, CarriedOverYear, CommissionMatter, MatterKind
 from nerima_privacy.reports.services.annual import issue_annual_report
+from nerima_privacy.reports.services.carry_over import Completions, declare_registers, record_carried_over
 from nerima_privacy.reports.services.matters import record_matter
-from nerima_privacy.reports.services.moving_in import Completions, declare_registers, record_carried_over
 from tests.incidents.factories import confirmed
 from tests.seeds import seed_layouts
 

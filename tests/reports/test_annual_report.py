@@ -7,14 +7,14 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
-from incidents.account.months import table_month
-from incidents.account.versions import Account
 from incidents.cases.services.reporting import cancel_incident, reopen_incident
 from incidents.models import Incident, IncidentKind, YearlyTable
+from incidents.public_explanation.months import table_month
+from incidents.public_explanation.versions import PublicExplanation
 from incidents.publication import sheets as yearly_table
 from incidents.publication import yearly
-from nerima_core.common.fields import typed_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.fields import parse_date_input
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.reports import incident_table
 from tests.exported import read_table
 from tests.incidents.factories import confirmed, known, reported
@@ -188,7 +188,9 @@ def test_a_figure_says_how_sure_it_is():
     ],
 )
 def test_the_month_is_read_from_what_the_table_says(day, month):
-    line = yearly.Line(1, Incident(), Account(table_month=table_month(typed_date(day)), actor_kind="ward"))
+    line = yearly.Line(
+        1, Incident(), PublicExplanation(table_month=table_month(parse_date_input(day)), actor_kind="ward")
+    )
     (row,) = yearly_table.as_it_stands(YearlyTable(fiscal_year=2021), [line])["rows"]
     assert incident_table.data_of(row)["month"] == month
 

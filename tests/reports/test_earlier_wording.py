@@ -2,9 +2,9 @@
 
 import pytest
 
-from incidents.cases.rechecks import outdated
+from incidents.cases.reopened_duties import outdated
 from incidents.models import YearlyTable
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.reports import incident_table
 from nerima_privacy.reports.corrections import corrections
 from tests.incidents.factories import confirmed, known

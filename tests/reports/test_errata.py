@@ -14,7 +14,7 @@ from councils.papers.services import add_paper
 from nerima_core.files.services import content_of
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
 from nerima_privacy.reports import errata

@@ -9,8 +9,8 @@ from django.utils import timezone
 from incidents.publication import sheets as yearly_table
 from incidents.publication.services.yearly_tables import NotReady, publish_yearly_table
 from nerima_core.common import fiscal_year
-from nerima_core.history.writing import SYSTEM
-from nerima_core.organization import modules
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.organization import features
 from nerima_core.organization.models import Role, Ward
 from nerima_privacy.public.models import PublicPolicy
 from nerima_privacy.reports.annual import annual_report
@@ -30,7 +30,7 @@ STARTED, BEFORE, FIRST = date(2024, 12, 2), 2023, 2024
 @pytest.fixture(autouse=True)
 def _town():
     layouts()
-    off = " ".join(modules.with_dependants(["assessments"]))
+    off = " ".join(features.with_dependants(["assessments"]))
     Ward(name="見本町", started_on=STARTED, modules_off=off).save_as(SYSTEM, action="edit_organization")
     known("R7.5.12")
 

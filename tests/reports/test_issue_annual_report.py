@@ -13,11 +13,11 @@ from hypothesis import strategies as st
 from disclosures.models import DisclosureRequest, RequestStatus
 from incidents.cases.services.reporting import accept_incident, cancel_incident
 from nerima_core.common import fiscal_year
-from nerima_core.common.fields import typed_date
-from nerima_core.files.issued import content_of
+from nerima_core.common.fields import parse_date_input
+from nerima_core.files.issued_pdfs import content_of
 from nerima_core.files.models import KeptPaper
 from nerima_core.history.errors import DomainError, IssuedIsFrozen, StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.reports import sheets
@@ -175,7 +175,7 @@ class TestAfterTheIssue:
                 "abolished": lambda day: abolish_activity(activity, on=day, reason="事業の終了のため", actor=SYSTEM),
                 "reported": lambda day: reported(occurred_on=f"{day:%Y/%m/%d}"),
                 "corrected": lambda day: confirmed(
-                    edited(case, "2名分", occurred_on=typed_date(f"{day:%Y/%m/%d}")), state=""
+                    edited(case, "2名分", occurred_on=parse_date_input(f"{day:%Y/%m/%d}")), state=""
                 ),
                 "received": received,
             }

@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from incidents.cases.services.reporting import accept_incident
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
 from nerima_privacy.public.models import PublicPolicy

@@ -10,7 +10,7 @@ from tests.incidents.pages import signed_in
 from tests.records.factories import decided, submitted
 from tests.records.factories import reported as told_the_council
 from tests.registry.factories import registered_activity
-from tests.reports.test_pictures import drawn
+from tests.reports.test_chart_tables import drawn
 
 pytestmark = pytest.mark.django_db
 

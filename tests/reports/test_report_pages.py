@@ -11,11 +11,11 @@ from docx import Document
 
 from incidents.models import Statement, StatementKind
 from nerima_core.common import fiscal_year
-from nerima_core.common.leaks import Law
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
+from nerima_core.common.breach_rules import Law
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
 from nerima_privacy.reports import trends
@@ -174,6 +174,6 @@ def test_what_has_to_be_answered_first_is_on_top():
 
 def test_a_review_entered_without_names_to_print_is_named_from_its_work():
     row = work(DepartmentFactory(name="税務課"), name="税の事務")
-    assessed(row, Level.ALL, date(2024, 6, 1), reviewed_on=date(2024, 5, 1), review_body="点検委員会")
+    assessed(row, AssessmentLevel.ALL, date(2024, 6, 1), reviewed_on=date(2024, 5, 1), review_body="点検委員会")
     paper = signed_in(Role.OFFICE).get("/reports/?year=2024").context["fragment"]
     assert [word for word in ("「点検委員会」", "税の事務", "税務課") if word not in paper] == []

@@ -9,7 +9,7 @@ from django.core.management import call_command
 from django.urls import reverse
 from docx import Document
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.printing.layouts import read_seeds
 from nerima_privacy.bench.timing import statements

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from nerima_core.common import fiscal_year
 from nerima_core.organization.models import Role
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from nerima_privacy.reports.models import RegisterCompletion
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in
@@ -25,11 +25,11 @@ def steps(client, year=2024):
 def test_a_step_that_cannot_be_taken_says_why_and_has_no_button():
     layouts()
     office = signed_in(Role.OFFICE)
-    assert current(steps(office, fiscal_year.of(timezone.localdate())).values()) is None
-    assert current(steps(signed_in(Role.AUDITOR)).values()) is None
+    assert current_step(steps(office, fiscal_year.of(timezone.localdate())).values()) is None
+    assert current_step(steps(signed_in(Role.AUDITOR)).values()) is None
     case = reported(occurred_on="R6.5.1", cause="")
     found = steps(office)
-    assert current(found.values()) is None
+    assert current_step(found.values()) is None
     assert found[TABLE].links[0].url.startswith(case.get_absolute_url())
     assert found["発行"].note == "事故の年度別一覧の公表後に発行できます。"
     assert not office.get("/reports/2024/issue/").context["is_ready"]
@@ -56,5 +56,5 @@ def test_a_mismatch_is_shown_beforehand_and_makes_the_note_required():
     assert not office.get("/reports/2024/issue/").context["form"].fields["remark"].required
     reported(occurred_on="R6.5.1")
     found = steps(office)
-    assert (found["検算"].done, current(found.values()).title) == (False, "発行")
+    assert (found["検算"].done, current_step(found.values()).title) == (False, "発行")
     assert office.get("/reports/2024/issue/").context["form"].fields["remark"].required

@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.dispatches.services.approvals import submit_paper
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.reports import sheets
 from nerima_privacy.reports.corrections import corrections

@@ -11,7 +11,7 @@ from django.db.models import Model
 from django.utils import timezone
 
 from nerima_core.history import chain
-from nerima_core.history.writing import request_id
+from nerima_core.history.write_context import request_id
 from tests.ending import end_transaction
 from tests.reverses.snapshots import differences
 

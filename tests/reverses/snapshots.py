@@ -15,7 +15,7 @@ from django.db import connection
 from django.utils import timezone
 
 from nerima_core.history import chain
-from nerima_core.history.keyed_texts import decrypted, keyed_columns
+from nerima_core.history.encrypted_texts import decrypted, keyed_columns
 from nerima_core.organization.models import Assignment, Department, User
 from tests.reverses.views import views
 from tests.reverses.ward import WATCHERS

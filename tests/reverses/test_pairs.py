@@ -6,7 +6,7 @@ from pkgutil import iter_modules
 
 import pytest
 
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization.permissions import RULES
 from tests.reverses import tables
 from tests.reverses.not_run import NOT_RUN
@@ -26,7 +26,7 @@ def pairs_of(subject):
 def run(django_db_setup, django_db_blocker):
     with standing(build_ward, django_db_blocker) as ward, pytest.MonkeyPatch.context() as patched:
         # A kept result makes no query, so the observer would not learn which tables it follows from.
-        patched.setattr(Memo, "get", lambda memo, key, compute, trail=None: compute())
+        patched.setattr(ResultCache, "get", lambda memo, key, compute, trail=None: compute())
         observer = Observer(ward)
         yield lambda pairs: faults_of(pairs, ward, observer)
 

@@ -3,11 +3,11 @@
 from datetime import date
 from types import SimpleNamespace
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.public.fields import ACTIVITY_CHOICES
 from nerima_privacy.public.models import PublicPolicy
-from registry.records.importing.businesses import Business
+from registry.records.importing.activity_lookup import ActivityReference
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
 from tests.seeds import seed_layouts
@@ -42,4 +42,4 @@ def build_ward():
 
 def business_of(version):
     """As a migrated record names it."""
-    return Business(version.activity_id, version.name, version.activity.number or "")
+    return ActivityReference(version.activity_id, version.name, version.activity.number or "")

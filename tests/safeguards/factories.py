@@ -5,11 +5,11 @@ from datetime import timedelta
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
-from nerima_core.history.writing import SYSTEM
-from oversight.safeguards.imports import Line
+from nerima_core.history.write_context import SYSTEM
+from oversight.safeguards.imports import RosterLine
 from oversight.safeguards.models import Duty, LoggedSystem, SafeguardPlan
 from oversight.safeguards.services import courses, logs, plans, roster, self_checks
-from oversight.safeguards.services.self_checks import Said
+from oversight.safeguards.services.self_checks import ItemAnswer
 
 WORK = "住民税に関する事務"
 
@@ -27,7 +27,9 @@ def plan(on=None, **values):
 
 
 def designate(department, *numbers, lines=(), actor=SYSTEM, **defaults):
-    lines = lines or [Line(f"{at}行目", {"number": one, "name": f"見本 {one}"}) for at, one in enumerate(numbers, 1)]
+    lines = lines or [
+        RosterLine(f"{at}行目", {"number": one, "name": f"見本 {one}"}) for at, one in enumerate(numbers, 1)
+    ]
     defaults = {"department": department, "kind": "handler", "work_name": WORK, "valid_from": april()} | defaults
     return roster.designate_staff(lines=lines, defaults=defaults, actor=actor)
 
@@ -44,8 +46,10 @@ def attend(course, *numbers, is_excused=False, actor=SYSTEM):
 
 def answered(plan, department, unmet=0, approved=True, on=None):
     on, sheet = on or timezone.localdate(), plan.sheets.get(department=department)
-    no = Said("unmet", "記録簿を作成する。", on + timedelta(days=30))
-    said = {row.item_id: no if at < unmet else Said("met") for at, row in enumerate(self_checks.answers_of(sheet, on))}
+    no = ItemAnswer("unmet", "記録簿を作成する。", on + timedelta(days=30))
+    said = {
+        row.item_id: no if at < unmet else ItemAnswer("met") for at, row in enumerate(self_checks.answers_of(sheet, on))
+    }
     self_checks.answer_self_check(sheet, answers=said, lock=sheet.lock, actor=SYSTEM, on=on)
     sheet = self_checks.submit_self_check(sheet, actor=SYSTEM, on=on)
     return self_checks.approve_self_check(sheet, actor=SYSTEM, on=on) if approved else sheet

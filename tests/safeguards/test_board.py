@@ -10,13 +10,13 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization import reassignment
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
-from nerima_core.web.figures import Figure
+from nerima_core.web.linked_counts import Figure
 from nerima_privacy.reports.models import VisitFinding
 from oversight.audits.models import AuditItem, Register
 from oversight.audits.precheck import precheck, without_training
@@ -114,7 +114,7 @@ def test_the_answers_to_the_commission_have_the_boards_figures_and_open_the_rows
     audits.trained(ward.tax, day)
     twice = work(ward.nursery, name="保育に関する事務")
     for on in (date(YEAR - 1, 5, 1), date(YEAR, 5, 1), day):
-        assessed(twice, Level.ALL, on, on=TODAY, reviewed_on=on, review_body="点検委員会")
+        assessed(twice, AssessmentLevel.ALL, on, on=TODAY, reviewed_on=on, review_body="点検委員会")
     pages = [client.get(reverse("commission_answers"), {"year": YEAR, "of": of}) for of in ("enforcement", "my_number")]
     rows = [row for page in pages for row in page.context["rows"] if row.url and row.number is not None]
     assert [client.get(f"{row.url}&format=json").json()["count"] for row in rows] == [row.number for row in rows]

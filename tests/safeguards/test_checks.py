@@ -7,14 +7,14 @@ from django.urls import reverse
 
 from incidents.cases.services.reporting import cancel_incident
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.rules import NotPermitted
-from nerima_core.web.figures import DONE, OPEN
+from nerima_core.web.linked_counts import DONE, OPEN
 from oversight.safeguards.board import evidence
 from oversight.safeguards.board.columns import Cell
 from oversight.safeguards.board.papers import evidence_fragment
-from oversight.safeguards.board.rows import Row, board_of
+from oversight.safeguards.board.rows import BoardRow, board_of
 from oversight.safeguards.board.scopes import Scope
 from oversight.safeguards.models import SelfCheckItem
 from oversight.safeguards.services import logs, self_checks
@@ -217,4 +217,4 @@ def test_an_anomaly_offers_no_report_into_a_module_that_is_off_and_no_cancelling
 
 def test_a_department_is_not_complete_while_its_anomaly_waits(ward):
     cells = [Cell(DONE, "点検済"), Cell(DONE, "異常あり", is_flagged=True)]
-    assert [Row(ward.late, {"log_review": cell}, None, "").state for cell in cells] == [DONE, OPEN]
+    assert [BoardRow(ward.late, {"log_review": cell}, None, "").state for cell in cells] == [DONE, OPEN]

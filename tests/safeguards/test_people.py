@@ -8,13 +8,13 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from lxml import html
 
-from nerima_core.common.tables.writing import xlsx_bytes
-from nerima_core.history.writing import SYSTEM, Write
+from nerima_core.common.tables.writer import xlsx_bytes
+from nerima_core.history.write_context import SYSTEM, WriteContext
 from nerima_core.organization.models import OrganizationChange
-from nerima_core.organization.moves.cancellations import cancel_change
-from nerima_core.organization.moves.followers import Move, followers
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
+from nerima_core.organization.staff_moves.cancellations import cancel_change
+from nerima_core.organization.staff_moves.hooks import Move, followers
 from oversight.safeguards import imports
 from oversight.safeguards.models import CourseAttendance, Designation
 from oversight.safeguards.services import courses, roster
@@ -149,7 +149,7 @@ def test_the_roster_follows_moves_and_their_cancellation(ward):
         Move("0013", "", None, (ward.nursery,), keeps=True),
         Move("0021", "", None, (ward.nursery,)),
     ]
-    write = Write(SYSTEM, "edit_organization", "異動")
+    write = WriteContext(SYSTEM, "edit_organization", "異動")
     assert (follower.known(["11", "99"], LATER), len(follower.preview(moves, LATER))) == ({"11": "見本 0011"}, 3)
     saved = follower.save(moves, LATER, write)
     assert [row[:2] for row in listed(LATER)] == [

@@ -11,7 +11,7 @@ from councils import search as agenda
 from councils.models import MeetingPaper
 from councils.upgrading import after_migrate
 from incidents.models import Incident, Measure, Statement
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.search import documents, queries, writing

@@ -10,7 +10,7 @@ from django.db.models import prefetch_related_objects
 from django.urls import reverse
 
 from nerima_core.history import bulk
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
 from nerima_core.search.models import SearchDocument
 from registry.records.contracts.supervising import earlier_parts

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.search import documents, queries
 from nerima_core.search.places import Audience
 from registry.activities.models import ActivityVersion

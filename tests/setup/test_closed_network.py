@@ -16,7 +16,7 @@ from django.conf import settings
 from django.db import connection
 from django.urls import reverse
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.organization.factories import person
 from tests.printing.papers import text_of

@@ -15,8 +15,8 @@ from tests.layers import PLAIN_PACKAGES, ranks
 APPS = ("records", "disclosures", "councils", "incidents")
 DJANGOS = {"models", "migrations", "management", "templatetags"}
 AT_THE_ROOT = {
-    *("__init__", "apps", "admin", "urls", "tasks", "masters", "misfits", "search", "shares"),
-    *("keeping", "disposing", "upgrading", "strike_outs", "modules", "agenda_matters"),
+    *("__init__", "apps", "admin", "urls", "tasks", "masters", "consistency_rules", "search", "shares"),
+    *("keeping", "disposing", "upgrading", "strike_outs", "features", "agenda_matters"),
     *("states", "kinds", "ditto", "occurrence"),  # the models import them
 }
 

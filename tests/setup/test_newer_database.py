@@ -10,7 +10,7 @@ from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 from django_tasks_db.models import DBTaskResult
 
-from nerima_core.common import newer
+from nerima_core.common import schema_version
 from nerima_core.notices import hourly
 from nerima_privacy import serve
 from nerima_privacy.settings import checks
@@ -47,7 +47,9 @@ def test_neither_pages_nor_worker_start_on_tables_that_do_not_fit(is_production,
         "9999_of_a_later_version": lambda: applied.record_applied("records", "9999_of_a_later_version"),
         "newapp.0001_initial": lambda: applied.record_applied("newapp", "0001_initial"),
         "manage migrate": lambda: applied.record_unapplied("notices", "0004_reworded_labels"),
-        "move_database": lambda: connection.cursor().execute(f"CREATE TABLE {newer.UNFINISHED_MOVE} (id integer)"),
+        "move_database": lambda: connection.cursor().execute(
+            f"CREATE TABLE {schema_version.UNFINISHED_MOVE} (id integer)"
+        ),
     }
     for named, spoil in states.items():
         with rolled_back():

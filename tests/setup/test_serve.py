@@ -18,7 +18,7 @@ from django.db import connection
 from django.utils import timezone
 
 from nerima_core.exchange.batches import start
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import UNFINISHED, Job, JobState
 from nerima_core.notices.services import tell
 from nerima_core.organization import demo

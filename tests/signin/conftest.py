@@ -5,7 +5,7 @@ from time import time
 import pytest
 from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.signin import visits
 from nerima_core.signin.models import SecondFactorRule

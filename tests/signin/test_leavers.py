@@ -11,11 +11,11 @@ from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from nerima_core.history.writing import SYSTEM
-from nerima_core.notices import chores
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.notices import periodic_jobs
 from nerima_core.notices import services as notices
 from nerima_core.notices.tasks import send_notice, send_text
-from nerima_core.organization import charge_holders, first_passwords
+from nerima_core.organization import charge_holders, initial_passwords
 from nerima_core.organization.admin import UserForm
 from nerima_core.organization.models import AccessChange, Role
 from nerima_core.signin.approvals import approve_access_change
@@ -98,7 +98,7 @@ def gets_in(user, password):
 
 
 def compare_hourly():
-    chores.repeat(COMPARISON, timezone.now())
+    periodic_jobs.repeat(COMPARISON, timezone.now())
 
 
 def compare_in_upgrade():
@@ -269,7 +269,7 @@ def test_first_passwords_leave_out_the_directorys_accounts(employee):
     employee(password=None)
     outsider = account("gaibu")
     compare_hourly()
-    assert list(first_passwords.waiting()) == [outsider]
+    assert list(initial_passwords.waiting()) == [outsider]
 
 
 @pytest.mark.parametrize(("route", "arguments"), [("people_list", []), ("master_rows", ["users"])])

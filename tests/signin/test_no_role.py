@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import services
 from nerima_core.organization.models import Assignment, Role
 from tests.organization.factories import person

@@ -8,7 +8,7 @@ from councils.meetings.services import outcomes
 from councils.models import Result
 from incidents.models import IncidentKind, StatementKind, StatementSection
 from nerima_core.files.models import ExposureReview
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from oversight.assessments.models import Assessment
 from oversight.audits.models import AuditItem, TrailCheck
 from oversight.audits.standard_items import standard_items

@@ -20,12 +20,12 @@ from incidents.spreading.services import spread_answers
 from incidents.statements.services import draft_statement
 from incidents.timeline.services import send_new_facts
 from nerima_core.dispatches.models import ApprovalPolicy
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
+from nerima_privacy.reports.commission_visits.services import add_visit_finding
 from nerima_privacy.reports.corrections import corrections
 from nerima_privacy.reports.models import AnnualReport
 from nerima_privacy.reports.services.errata import publish_errata
-from nerima_privacy.reports.visits.services import add_visit_finding
 from registry.activities.services import abolish_activity
 from registry.records.models import Party
 from registry.records.review.services import inquiries
@@ -65,7 +65,7 @@ from tests.visiting import Visitor
 
 _WATCHED = "the next step is somebody else's, so it has no verb and no button"
 NOT_DRIVEN = {
-    "incidents.ReportsToComplete": "a further 確報 settles it; tests/incidents/test_promises.py follows it",
+    "incidents.ReportsToComplete": "a further 確報 settles it; tests/incidents/test_open_commitments.py follows it",
     "incidents.CouncilReportsOwed": "tests/councils/test_incident_papers.py follows it to the issued paper",
     "administration.LayoutsToAdopt": "tests/administration/test_layout_pages.py follows it to the adoption",
     "administration.ExposuresToReview": "an earlier release leaves it; tests/files/gate/test_exposures.py follows it",

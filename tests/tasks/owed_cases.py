@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from councils.amendments.services import enact_amendment
 from councils.members.services.members import begin_term
 from disclosures.deadlines.services.corrections import ask_request_correction
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
 from nerima_privacy.public.models import PublicPolicy

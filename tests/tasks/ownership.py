@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches import kinds
-from nerima_core.history.memo import Memo, _with_rows
+from nerima_core.history.result_cache import ResultCache, _with_rows
 from nerima_core.organization.models import User, Ward
 from nerima_core.web.tasks import queries
 from nerima_core.web.tasks.sources import row_of
@@ -248,13 +248,16 @@ _LABELS = {}
 def ownerless(labels=STATES):
     """The open rows of these models that are on nobody's home. For the state machines."""
     rows = open_rows(labels)
-    kept, Memo.get = Memo.get, lambda memo, key, compute, trail=None: compute()  # a rollback repeats the trail's keys
+    kept, ResultCache.get = (
+        ResultCache.get,
+        lambda memo, key, compute, trail=None: compute(),
+    )  # a rollback repeats the trail's keys
     try:
         # Asking every source for every user after each step would take most of a machine's time.
         held = holders_of(rows, only_known=True)
         held |= holders_of([row for row in rows if row not in held])
     finally:
-        Memo.get = kept
+        ResultCache.get = kept
     return [row for row in rows if row not in held]
 
 

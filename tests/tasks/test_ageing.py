@@ -11,7 +11,7 @@ from nerima_core.web.tasks import Priority, queries
 from nerima_core.web.tasks.registry import sources_for
 from nerima_core.web.tasks.sources import prefetch_departments
 from nerima_privacy.bench.timing import statements
-from nerima_privacy.home.worklist import heads
+from nerima_privacy.home.worklist import manager_tasks
 from nerima_privacy.home.worklist.rows import row_for
 from tests.reverses.running import clock
 from tests.tasks.aged_cases import AGED_CASES, UNDATED
@@ -65,7 +65,7 @@ def handover_faults(case, w):
     if case.owner not in ("head", "clerk"):
         return []
     own = [row for row in rows_of(w.head, case.source) if not row.task.is_awaited]
-    left = {row.task.key for row in own if heads.is_left_to_staff(row.source) and not row.task.concerns_head}
+    left = {row.task.key for row in own if manager_tasks.is_left_to_staff(row.source) and not row.task.concerns_head}
     lost = left - {row.task.key for row in rows_of(w.clerk, case.source) if not row.task.is_awaited}
     return [f"{case}: neither the head nor the clerk has {key}" for key in lost]
 

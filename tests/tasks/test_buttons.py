@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization.models import User
 from nerima_core.web.tasks.registry import sources_for
 from tests.reverses.ward import build_ward
@@ -17,7 +17,7 @@ from tests.wards import standing
 @pytest.fixture(scope="module")
 def ward(django_db_setup, django_db_blocker):
     with standing(build_ward, django_db_blocker) as ward, pytest.MonkeyPatch.context() as patched:
-        patched.setattr(Memo, "get", without_memo)
+        patched.setattr(ResultCache, "get", without_memo)
         yield ward
 
 

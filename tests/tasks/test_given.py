@@ -5,12 +5,12 @@ from dataclasses import replace
 import pytest
 from django.utils import timezone
 
-from nerima_core.history.memo import Memo
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.result_cache import ResultCache
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import SECTION_STAFF
 from nerima_core.organization.models import Assignment, Role, Succession, User
-from nerima_core.web.tasks.unattended import IN_ITS_PLACE, NOBODY_MAY
+from nerima_core.web.tasks.fallback_assignees import IN_ITS_PLACE, NOBODY_MAY
 from nerima_privacy.home.inbox import inbox_of
 from registry.records.proposals.services.steps import request_approval
 from tests.audits.factories import found
@@ -36,7 +36,7 @@ FOR_IT = {*FOR_THE_OFFICE, "records.ProvisionsToConfirm", "safeguards.OwedDuties
 @pytest.fixture(scope="module")
 def ward(django_db_setup, django_db_blocker):
     with standing(build_ward, django_db_blocker) as ward, pytest.MonkeyPatch.context() as patched:
-        patched.setattr(Memo, "get", without_memo)
+        patched.setattr(ResultCache, "get", without_memo)
         yield ward
 
 

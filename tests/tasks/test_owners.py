@@ -10,8 +10,8 @@ from django.apps import apps
 
 from councils.models import MeetingStatus
 from nerima_core.common import fiscal_year
-from nerima_core.history.memo import Memo
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.result_cache import ResultCache
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.charge_holders import SECTION_STAFF
 from nerima_core.organization.models import Assignment, User
 from nerima_core.organization.services import name_ward
@@ -96,7 +96,7 @@ def stations():
 @pytest.fixture(scope="module")
 def ward(django_db_setup, django_db_blocker):
     with standing(build_ward, django_db_blocker) as ward, pytest.MonkeyPatch.context() as patched:
-        patched.setattr(Memo, "get", without_memo)
+        patched.setattr(ResultCache, "get", without_memo)
         yield ward
 
 

@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.services import name_ward
 from oversight.safeguards.board.papers import evidence_fragment

@@ -16,14 +16,14 @@ from django.urls import path
 from django.utils.html import format_html
 from django_htmx.http import HttpResponseClientRedirect
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.web.menu import MENU
 from nerima_privacy.operations.health.views import health_live
 
 CHOICES = [("family_register", "戸籍等事項"), ("economy", "経済状況"), ("living", "生活状況")]
 
 
-class RecordForm(WardForm):
+class RecordForm(ProjectForm):
     """The kinds of fields that a 記録票 asks for."""
 
     number = forms.CharField(label="業務登録番号", required=False, max_length=7)
@@ -151,7 +151,7 @@ def echo(request: HttpRequest) -> HttpResponse:
     return render(request, "ui/_date_echo.html", context)
 
 
-class ReasonForm(WardForm):
+class ReasonForm(ProjectForm):
     """A decision that sends back asks for its reason."""
 
     reason = forms.CharField(label="理由", widget=forms.Textarea)

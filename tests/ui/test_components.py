@@ -9,7 +9,7 @@ from django.conf import settings
 from django.template import engines
 from django.template.loader import render_to_string
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.templatetags.ui import STATE_LOOKS
 from tests.markup import unindented
 from tests.ui.site import ENTRIES, RecordForm
@@ -34,7 +34,7 @@ def test_the_summary_counts_the_places_and_leads_to_each():
 
 
 def test_the_summary_shows_general_errors_and_those_of_hidden_fields_without_a_link():
-    class Tokened(WardForm):
+    class Tokened(ProjectForm):
         token = forms.CharField(label="送信の印", widget=forms.HiddenInput)
 
     form = Tokened({})

@@ -6,7 +6,7 @@ import pytest
 from django import forms
 from django.contrib.auth.forms import AuthenticationForm, PasswordChangeForm
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from tests.ui.site import RecordForm
 
 pytestmark = pytest.mark.usefixtures("ui_templates")
@@ -46,7 +46,7 @@ def test_a_text_that_is_too_long_says_how_long_it_is():
 
 
 def test_a_message_that_the_form_wrote_itself_stays():
-    class Reasoned(WardForm):
+    class Reasoned(ProjectForm):
         reason = forms.CharField(label="理由", error_messages={"required": "差戻しには理由が要ります。"})
 
     assert Reasoned({}).errors["reason"] == ["差戻しには理由が要ります。"]
@@ -66,7 +66,7 @@ def test_a_message_that_the_form_wrote_itself_stays():
     ],
 )
 def test_no_message_speaks_in_the_words_of_national_law(field, value):
-    form = type("One", (WardForm,), {"one": field})({"one": value})
+    form = type("One", (ProjectForm,), {"one": field})({"one": value})
     assert form.errors["one"]
     assert not NATIONAL_WORDS.search(str(form.errors["one"]))
 
@@ -116,7 +116,7 @@ def test_a_lone_box_has_its_label_behind_it():
 
 
 def test_a_width_that_the_form_asks_for_joins_the_frame():
-    class Narrow(WardForm):
+    class Narrow(ProjectForm):
         on = forms.CharField(label="日", widget=forms.TextInput(attrs={"class": "w-date"}))
 
     assert 'class="in w-date"' in drawn(Narrow(), "on")
@@ -128,7 +128,7 @@ def test_the_browser_offers_nothing_that_others_typed_but_may_keep_passwords():
 
 
 def test_a_whole_form_draws_hidden_fields_without_a_label():
-    class Tokened(WardForm):
+    class Tokened(ProjectForm):
         token = forms.CharField(label="送信の印", widget=forms.HiddenInput)
         reason = forms.CharField(label="理由")
 

@@ -22,7 +22,7 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from tests.interviews import served
 from tests.upgrade.printed import text_of
 
@@ -73,7 +73,7 @@ def hearing(rows):
 
 def recipients_around_update(rows):
     """Lets the day of the 一括反映 come, and reads its file on the day before and on that day."""
-    from registry.activities.copies.jobs import finish_without_job
+    from registry.activities.entry_updates.jobs import finish_without_job
 
     day = rows.get().on
     moment = timezone.now() + (day - timezone.localdate())
@@ -300,9 +300,9 @@ def posting(rows):
 
 def changed_facts(rows):
     """Return the labels of the facts for which the incident's account is 要見直し."""
-    from incidents.account.standing import standing_of
+    from incidents.public_explanation.status import explanation_status
 
-    return sorted(change.label for change in standing_of(rows.get()).changes)
+    return sorted(change.label for change in explanation_status(rows.get()).changes)
 
 
 def printed_partner(rows):
@@ -662,7 +662,7 @@ def review_account(key):
 
 
 def update_partner(key):
-    from registry.activities.copies.queries import waiting
+    from registry.activities.entry_updates.queries import waiting
 
     rows = apps.get_model("records.LinkageVersion").objects.filter(pk=key)
     (cause,) = [cause for cause in waiting(timezone.localdate()) if FORMER_NAME in cause.title]

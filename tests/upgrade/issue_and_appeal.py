@@ -11,8 +11,8 @@ from disclosures.appeals.services.course import consult_appeal, file_appeal
 from disclosures.decisions.services.documents import Found
 from disclosures.models import LetterKind, Outcome, OutcomeKind
 from incidents.statements.services import draft_statement
-from nerima_core.history.writing import SYSTEM
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.printing.prose.placeholders import TO_FILL
 from registry.records.sheets.kinds import KINDS
 from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps

@@ -12,7 +12,7 @@ def digests():
     from councils.models import Convocation, Distribution
     from incidents.models import Statement
     from incidents.statements.sheets import code_of
-    from nerima_core.files import issued
+    from nerima_core.files import issued_pdfs
     from nerima_core.files.models import KeptPaper
     from nerima_core.files.services import content_of
     from nerima_core.printing import output, sheets
@@ -32,7 +32,7 @@ def digests():
         pdf = output.print_one(sheet, sheet.queryset().get(pk=pk), timezone.localdate(), allow_missing=False)
         found[f"{code} {pk}"] = sha256(pdf).hexdigest()
     for paper in kept.exclude(sheet__in=codes).order_by("pk"):  # encrypted uploads, such as a request's original
-        found[f"{paper.sheet} {paper.row}"] = sha256(issued.content_of(paper)).hexdigest()
+        found[f"{paper.sheet} {paper.row}"] = sha256(issued_pdfs.content_of(paper)).hexdigest()
     for distribution in Distribution.objects.order_by("pk"):
         found[f"distribution {distribution.pk}"] = sha256(content_of(distribution.file)).hexdigest()
     return found

@@ -113,7 +113,7 @@ def first_round():
     with transaction.atomic():
         before = list(Notice.objects.values_list("pk", flat=True))
         reminders.send_all(today)
-        sent = Notice.objects.exclude(pk__in=before).filter(text__startswith=alerts.Kind.ARRIVAL.value)
+        sent = Notice.objects.exclude(pk__in=before).filter(text__startswith=alerts.AlertKind.ARRIVAL.value)
         found = [*sent, *(one for rows in owed for one in rows.filter(status=ComplaintStatus.ANSWERED))]
         transaction.set_rollback(True)
     return list(map(str, found))
@@ -121,7 +121,7 @@ def first_round():
 
 def outdated_copies():
     """By cause, each old text with its new one, unless a 一括反映 is scheduled for it."""
-    from registry.activities.copies.queries import waiting
+    from registry.activities.entry_updates.queries import waiting
 
     found = waiting(timezone.localdate())
     return {cause.title: sorted({line for one in entries for line in one.lines}) for cause, entries in found.items()}

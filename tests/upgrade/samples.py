@@ -4,8 +4,8 @@ from django.db import transaction
 
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches.models import Mode
-from nerima_core.history.writing import SYSTEM
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.printing.prose.placeholders import TO_FILL
 from oversight.audits.services.papers import draft_audit_paper, edit_audit_paper, issue_audit_paper
 from tests.dispatches import desk
 from tests.dispatches.desk import has_left

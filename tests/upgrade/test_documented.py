@@ -19,11 +19,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.exchange import registers
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.services.trail_checks import check_trail
 from tests.ending import end_transaction
-from tests.files.blackout.pages import pdf
+from tests.files.redaction_engine.pages import pdf
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import add_samples, copy_ward
 

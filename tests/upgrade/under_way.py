@@ -23,8 +23,8 @@ from councils.papers.services import add_paper
 from disclosures.appeals.services.course import consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
 from disclosures.decisions.services.documents import Found
-from disclosures.letters.services.issues import issue_letter
-from disclosures.letters.waiting import EXECUTION
+from disclosures.letters.objection_period import EXECUTION
+from disclosures.letters.services.issuance import issue_letter
 from disclosures.models import LetterKind, OutcomeKind, Ruling
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import close_incident
@@ -36,22 +36,22 @@ from incidents.statements.completeness import OPEN_KEYS
 from incidents.statements.services import Words, draft_statement, edit_statement, issue_statement
 from nerima_core.dispatches.models import Way
 from nerima_core.dispatches.services.approvals import approve_dispatch, bundle_digest, return_dispatch, submit_paper
-from nerima_core.dispatches.services.issues import Particulars
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.files.forms import Upload
 from nerima_core.files.gate.services import WORKER_SECONDS, inspect_file
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.tasks import run_job, send_text
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import PaperApproval
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from nerima_core.web.tasks import reminders
 from oversight.assessments.services.public_entries import show_assessment
 from oversight.assessments.services.sheets import attach_assessment_sheet
 from oversight.audits.models import AuditPaper
 from oversight.audits.services.trail_checks import ask_for_check
-from registry.activities.copies import queries as copies
-from registry.activities.copies.services import update_entries
+from registry.activities.entry_updates import queries as copies
+from registry.activities.entry_updates.services import update_entries
 from registry.activities.models import ActivityVersion
 from registry.activities.services import (
     create_activity,
@@ -68,7 +68,7 @@ from registry.records.contracts.services.partners import create_partner
 from registry.records.contracts.services.successions import succeed_partner
 from registry.records.contracts.services.supervision import add_supervision
 from registry.records.filings import services as filings
-from registry.records.interview.script import page_url, questions
+from registry.records.interview.question_definitions import page_url, questions
 from registry.records.interview.services import answer_questions
 from registry.records.papers.services.papers import create_paper
 from registry.records.planning.procedures import Plan
@@ -409,7 +409,7 @@ def notified_before_execution():
     case, _, dispatch = awaiting_approval("見本第106号")
     approve_dispatch(dispatch, seen=bundle_digest(dispatch), on=TODAY, actor=user("kokai-kacho"))
     letter = case.letters.get()
-    posted = Particulars(sent_on=TODAY, way=Way.LETTER)
+    posted = IssueDetails(sent_on=TODAY, way=Way.LETTER)
     issue_letter(letter, lock=letter.lock, on=TODAY, particulars=posted, actor=user("kokai-tanto"))
     return case
 
@@ -442,7 +442,7 @@ def issued_and_unsent():
 def notice_with_postage():
     """The amount stands only in the letter's sentence."""
     letter = approved_notice("見本第108号", "sending", postage=180)
-    posted = Particulars(sent_on=TODAY, way=Way.LETTER)
+    posted = IssueDetails(sent_on=TODAY, way=Way.LETTER)
     issue_letter(letter, lock=letter.lock, on=TODAY, particulars=posted, actor=user("kokai-tanto"))
     return letter.case
 
@@ -600,7 +600,7 @@ def incident_with_apology():
     call |= {"by_whom": "収納課長", "note": "電話でおわびした。（見本）"}
     edit_tellings(case, values=call, on=TODAY, actor=user("shuno-tanto"))
     report = approved_statement("leak-report-prompt", "見本第109号")
-    posted = Particulars(sent_on=TODAY, way=Way.LETTER)
+    posted = IssueDetails(sent_on=TODAY, way=Way.LETTER)
     issue_statement(report, lock=report.lock, on=TODAY, actor=officer, records_telling=True, particulars=posted)
     case.refresh_from_db()
     case = edited(case, "160名分", cause="宛名と中身の照合漏れ（見本）", actor=officer)
@@ -635,7 +635,7 @@ def announced_incident():
     case = decide_publication(case, **way, lock=case.lock, **by)
     case = publish_incident(case, published_on=TODAY, lock=case.lock, **by)
     release = approved_statement("press-release", None, "", ANNOUNCED)
-    posted = Particulars(sent_on=TODAY, way=Way.LETTER)
+    posted = IssueDetails(sent_on=TODAY, way=Way.LETTER)
     release = issue_statement(release, lock=release.lock, particulars=posted, **by)
     post_release(release, names_checked=True, **by)
     return case

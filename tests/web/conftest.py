@@ -2,7 +2,7 @@ import uuid
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.models import Partner
 from tests.organization.factories import person

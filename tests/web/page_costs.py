@@ -78,7 +78,7 @@ def open_page(client, page):
     responses = []
     with kept_writes() as written:
         excess = _excess(page, lambda: responses.append(client.get(page.address)))
-    if excess:  # a first visit also logs its look and fills `history.memo`
+    if excess:  # a first visit also logs its look and fills `history.result_cache`
         end_transaction()
         excess = _excess(page, lambda: client.get(page.address))
     tables = {sql.split('"')[1] for sql in written} - LOOKS - set(WRITES.get(page.name, [()])[0])

@@ -8,10 +8,10 @@ from django.urls import include, path
 
 from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.web.columns import NUMBER, Column
-from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.filters import ChipFilter, LinkFilter, SearchFilter, SelectFilter
 from nerima_core.web.forms import StepForm
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ActionView, ServiceFormView
 from registry.records.models import Partner
 
 

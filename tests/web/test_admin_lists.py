@@ -12,7 +12,7 @@ from lxml import html
 
 from councils.models import AgendaItem, Meeting
 from incidents.models import Incident
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Succession
 from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileCount, PersonalFileVersion

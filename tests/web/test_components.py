@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.web.steps import Button, Step, StepLink
 from tests.organization.factories import person
 
 
@@ -44,7 +44,7 @@ def test_the_first_required_step_that_can_be_taken_has_the_only_primary_button()
         Step("受付", done=True, button=Button("編集", "/edit/"), due=yesterday),
         Step("照会", optional=True, button=Button("照会を作成", "/ask/")),
         Step("延長", unneeded=True),
-        Step("確報", note="<原因>の入力が必要です。", links=[Link("原因を入力", "/cause/")]),
+        Step("確報", note="<原因>の入力が必要です。", links=[StepLink("原因を入力", "/cause/")]),
         Step("判定", button=Button("確定", "/confirm/", post=True, fields={"lock": 1200}), due=yesterday),
         Step("公表", button=Button("公表文を作成", "/publish/")),
     ]

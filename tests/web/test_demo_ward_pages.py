@@ -7,7 +7,7 @@ from django.urls import reverse
 from lxml import html
 
 from nerima_core.common import municipality
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import DEMO_PASSWORD
 from nerima_core.organization.permissions import RULES
 from registry.records.models import Paper

@@ -2,7 +2,7 @@
 
 from django.urls import get_resolver
 
-from nerima_core.web.editing import FormStep, ServiceFormView
+from nerima_core.web.service_views import FormStep, ServiceFormView
 
 HOOKS = {"dispatch", "get", "post", "form_valid", "form_invalid", "succeed", "respond_stale", "render_to_response"}
 APPS = ("disclosures.", "incidents.", "nerima_core.dispatches.")

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from councils.minutes.services.minutes import publish_minutes
 from nerima_core.common import fiscal_year
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import access_changes
 from nerima_core.organization.models import AccessChangeKind, Role
 from nerima_core.organization.permissions import PUBLIC_PAGES, RULES
@@ -75,7 +75,7 @@ ELSEWHERE = {
     },
     "tests/incidents/test_incident_list.py": {"incident_list"},
     "tests/incidents/test_spread_pages.py": {"spread_answer_list", "spread_list"},
-    "tests/registry/test_misfits.py": {"misfit_list"},
+    "tests/registry/test_consistency.py": {"misfit_list"},
     "tests/safeguards/test_board.py": {
         "designation_list", "log_period_list", "log_review_list", "remedy_list", "self_check_list", "trainee_list",
     },

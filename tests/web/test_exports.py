@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import escape
 
-from nerima_core.common import exporting, fiscal_year, wareki
+from nerima_core.common import fiscal_year, list_exports, wareki
 from nerima_core.organization.models import Role, User
 from nerima_privacy.bench import rows
 from nerima_privacy.bench.pages import rows_a_page
@@ -219,7 +219,7 @@ def test_a_list_offers_its_files_with_its_filters_and_without_the_page(ward):
     for name in LISTS:
         day = "R6.6.1" if name == "inspection_list" else "R4.6.1"  # none was owed before the Act
         page = officer.get(f"{reverse(name)}?as_of={day}&page=2").content.decode()
-        for kind in exporting.FORMATS:
+        for kind in list_exports.FORMATS:
             assert f'href="?as_of={day}&amp;export={kind}"' in page
 
 

@@ -10,7 +10,7 @@ from lxml import html
 from openpyxl import load_workbook
 
 from disclosures.models import Look, RequesterIdentity
-from nerima_core.common.tables.reading import read_book
+from nerima_core.common.tables.reader import read_book
 from nerima_core.organization.models import Role
 from nerima_core.web.columns import Column
 from nerima_core.web.facets.queries import ListQuery

@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 from django.utils.html import escape
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from registry.records.contracts.forms.contracts import ContractForm
 from registry.records.sheets.kinds import OUTSOURCING

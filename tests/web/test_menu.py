@@ -4,7 +4,7 @@ from itertools import combinations
 
 import pytest
 
-from nerima_core.organization.modules import all_modules, with_dependants
+from nerima_core.organization.features import all_modules, with_dependants
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.roles import Post, Role
 from nerima_core.web.menu import PAGES, entries_of

@@ -12,13 +12,13 @@ from django.urls import get_resolver, reverse
 from django.utils import timezone
 
 from incidents.cases.views.case import AcceptIncidentView
-from nerima_core.history.dependants import Relation
 from nerima_core.history.page_tokens import FIELD
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.related_objects import Relation
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
-from nerima_core.organization.permissions.shown import SHOWN
-from nerima_core.web.editing import ServiceView
+from nerima_core.organization.permissions.version_checked_actions import SHOWN
+from nerima_core.web.service_views import ServiceView
 from registry.activities import services as activities
 from registry.file_register.services.drafting import edit_personal_file
 from registry.filing.procedure import transitions
@@ -248,7 +248,7 @@ class TestStalePosts:
         dispatches.choose()
         approve = reverse("approve_dispatch", args=[dispatches.submitted(letter, desk).pk])
         to_approve = opened(head, approve) | {"seen": head.get(approve).context["seen"], "reason": "了解"}
-        letter = letters.edited(letter, **{letters.words_of(letter)["sections"][0]["key"]: "別の文面"})
+        letter = letters.edited(letter, **{letters.decrypt_letter(letter)["sections"][0]["key"]: "別の文面"})
         dispatches.submitted(letter, desk)
         end_transaction()
         for client, url, data in [(clerk, issue, to_issue), (head, approve, to_approve)]:

@@ -7,10 +7,10 @@ from django.contrib import admin
 from django.urls import reverse
 
 from incidents.statements.services import draft_statement, drop_statement
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.exchange import registers
 from nerima_core.exchange.exports import whole
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.sheets.kinds import KINDS
 from tests.client import Client

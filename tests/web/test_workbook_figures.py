@@ -7,8 +7,8 @@ import pytest
 from django.urls import reverse
 from openpyxl import load_workbook
 
-from nerima_core.common.tables.figures import FigureText
-from nerima_core.common.tables.writing import xlsx_bytes
+from nerima_core.common.tables.numeric_cells import FigureText
+from nerima_core.common.tables.writer import xlsx_bytes
 from nerima_core.organization.models import Role, User
 from nerima_privacy.bench.visitors import Visitor
 from tests.exchange.test_plausible_values import store

@@ -11,10 +11,10 @@ from councils.agenda.activities import newer_report
 from councils.agenda.agenda import fullwidth, has_outcome
 from councils.agenda.candidates import REPORTS_ONLY, ROUTES, asked_too_late, standing, subject_of, waiting
 from councils.agenda.changes import outdated_fields, present_presenters
+from councils.agenda.consultation_points import open_point
 from councils.agenda.lawful import ground_of, require_lawful
 from councils.agenda.numbering import next_consultation_number, rule_of, series_of
 from councils.agenda.ordering import Order
-from councils.agenda.points import open_point
 from councils.agenda.presenters import (
     MAX_LENGTH,
     build_presenters,
@@ -38,7 +38,7 @@ from councils.models import (
 )
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
 from registry.records.models import Proposal

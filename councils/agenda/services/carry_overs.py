@@ -12,10 +12,10 @@ from councils.agenda.services.agenda import add_item, last_block
 from councils.letters.services.meeting_papers import join_papers, letter_papers
 from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, Meeting, MeetingStatus, Result
-from councils.papers.filings import add_filing_papers
+from councils.papers.proposal_papers import add_filing_papers
 from councils.papers.services import add_paper, attach
 from nerima_core.files.services import content_of
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.records.states import SETTLED
 
 _COPIED = (

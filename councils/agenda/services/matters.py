@@ -11,7 +11,7 @@ from councils.meetings.notifications import tell_secretariat
 from councils.models import AgendaItem, BlockKind, Consultation, Meeting
 from councils.papers.services import add_paper
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic

@@ -2,7 +2,7 @@
 
 from councils.letters.queries import DECISIONS
 from councils.models import Outcome, Result
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.models import Notice
 from registry.records.models import Proposal
 from registry.records.proposals.services import points

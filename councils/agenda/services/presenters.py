@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from councils.agenda.presenters import presenters_of
 from councils.models import AgendaItem, Presenter
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 def store_presenters(item: AgendaItem, presenters: Sequence[Presenter], *, actor: Actor, action: str) -> None:

@@ -27,8 +27,8 @@ from councils.agenda.matters import waiting_for
 from councils.agenda.services import agenda as services
 from councils.agenda.services.matters import bring_matter
 from councils.agenda.sheets import CODE, printed_values
-from councils.letters.drafting import issued_request
-from councils.meetings.services.waiting import add_waiting_matters
+from councils.letters.letter_texts import issued_request
+from councils.meetings.services.pending_items import add_waiting_matters
 from councils.meetings.views.excerpts import excerpt_pdf
 from councils.meetings.views.preparation import preparation_page
 from councils.meetings.views.steps import (
@@ -42,11 +42,11 @@ from councils.minutes import confidentiality
 from councils.models import AgendaBlock, AgendaItem, Consultation, MeetingStatus
 from councils.papers.enclosures import join_incident_report
 from councils.strike_outs import CONSULTATION
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.printing import output, sheets
-from nerima_core.printing.answering import answer_pdf
-from nerima_core.web.refusals import refusals_as_message, refuse_output
+from nerima_core.printing.responses import pdf_response
+from nerima_core.web.error_handling import errors_to_message, refuse_output
 from nerima_core.web.side_effects import side_effects_as_message
 from nerima_core.web.strike_outs import StrikeOutView
 
@@ -61,8 +61,8 @@ def arrange_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
         chosen = None
     if chosen is None:
         messages.error(request, "並べ替えを読み取れません。もう一度選択してください。")
-        return go_to(request, "view_agenda", pk=pk)
-    with refusals_as_message(request):
+        return htmx_redirect(request, "view_agenda", pk=pk)
+    with errors_to_message(request):
         try:
             services.arrange_agenda(
                 meeting, order=chosen, agenda_lock=form.cleaned_data["agenda_lock"], actor=request.user
@@ -72,7 +72,7 @@ def arrange_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
         messages.success(request, "次第を並べ替えました。諮問番号と資料番号は変わりません。")
     # The keyboard goes on where it was: the next press moves the same item again.
     moved = request.POST.get("item-up") or request.POST.get("item-down") or ""
-    return go_to(request, f"{reverse('view_agenda', args=[pk])}{f'#item-{moved}' if moved else ''}")
+    return htmx_redirect(request, f"{reverse('view_agenda', args=[pk])}{f'#item-{moved}' if moved else ''}")
 
 
 class AgendaFormView(MeetingFormView):
@@ -97,9 +97,9 @@ class EditAgendaBlockView(MeetingPartMixin, AgendaFormView):
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         if "remove" not in request.POST:
             return super().post(request, **kwargs)
-        with refusals_as_message(request):
+        with errors_to_message(request):
             services.remove_block(self.object, actor=self.user)
-        return go_to(request, self.get_back_url())
+        return htmx_redirect(request, self.get_back_url())
 
     def get_initial(self) -> dict[str, Any]:
         return {"heading": self.object.heading}
@@ -145,7 +145,7 @@ class BringMatterView(StepView):
         key = request.GET.get("matter")
         meetings = list(self.get_form().fields["meeting"].queryset)
         if len(meetings) == 1 and any(matter.key == key for matter in waiting_for(meetings[0], self.today)):
-            return go_to(request, reverse("view_agenda", args=[meetings[0].pk], query={"chosen": key}))
+            return htmx_redirect(request, reverse("view_agenda", args=[meetings[0].pk], query={"chosen": key}))
         return super().get(request, *args, **kwargs)
 
     def get_initial(self) -> dict[str, Any]:
@@ -168,7 +168,7 @@ def put_on_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
     keys = set(request.POST.get("waiting", "").split())
     if not keys:
         raise Http404
-    with refusals_as_message(request), side_effects_as_message(request):
+    with errors_to_message(request), side_effects_as_message(request):
         added = add_waiting_matters(meeting, keys=keys, on=timezone.localdate(), actor=request.user)
         if len(added) == 1:
             messages.success(request, f"「{added[0].title}」を次第に追加しました。")
@@ -176,7 +176,7 @@ def put_on_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
             messages.success(request, f"{len(added)}件を次第に追加しました。")
         if len(added) < len(keys):
             messages.info(request, f"{len(keys) - len(added)}件は、既に次第にあるか、付議待ちではなくなっています。")
-    return go_to(request, "view_agenda", pk=meeting.pk)
+    return htmx_redirect(request, "view_agenda", pk=meeting.pk)
 
 
 class RefreshAgendaView(MeetingActionView):
@@ -257,7 +257,7 @@ def print_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
         hidden = [item for item in meeting.items.all() if item.is_closed]
     if hidden:
         return excerpt_pdf(request, CODE, meeting, printed_values(meeting, hidden))
-    return answer_pdf(
+    return pdf_response(
         request,
         partial(output.print_one, sheets.get(CODE), meeting, timezone.localdate()),
         name=f"agenda-{meeting.pk}",

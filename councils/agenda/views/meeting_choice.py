@@ -8,9 +8,9 @@ from django.views.decorators.http import require_GET
 from councils.agenda.candidates import ROUTES, candidates
 from councils.agenda.lawful import consults_on_files, is_asked_under_the_act
 from councils.meetings.deadlines import meetings_ahead
-from councils.meetings.waiting import proposal_key
+from councils.meetings.pending_items import proposal_key
 from councils.models import BlockKind, BodyKind, Meeting
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from registry.records.models import Proposal
@@ -27,9 +27,11 @@ def choose_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
     offers.sort(key=lambda offer: offer[0].body.kind in (BodyKind.APPEALS, BodyKind.REVIEW))
     listed = meetings.filter(items__proposal=proposal, items__is_removed=False)
     if not kinds and (meeting := listed.last()):
-        return go_to(request, meeting)
+        return htmx_redirect(request, meeting)
     if len({meeting for meeting, _kind in offers}) == 1:
-        return go_to(request, reverse("view_agenda", args=[offers[0][0].pk], query={"chosen": proposal_key(pk)}))
+        return htmx_redirect(
+            request, reverse("view_agenda", args=[offers[0][0].pk], query={"chosen": proposal_key(pk)})
+        )
     context = {"proposal": proposal, "is_waiting": bool(kinds), "offers": offers, "key": proposal_key(pk)}
     return render(request, "councils/choose_meeting.html", context)
 

@@ -14,7 +14,7 @@ from nerima_core.search import marking
 from nerima_core.search.places import Audience
 from nerima_core.search.queries import documents_of, matches, matches_drafts
 from nerima_core.search.words import understand
-from nerima_core.web.columns import DATE, Column, Kind, extra_column
+from nerima_core.web.columns import DATE, Column, ColumnKind, extra_column
 from nerima_core.web.filters import Choices, SearchFilter, SelectFilter, YearParameter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
@@ -65,7 +65,7 @@ class PrecedentListView(ListView):
         Column("開催日", "meeting.held_on", DATE),
         Column("諮問", "consultation"),
         Column("結果", outcome_words),
-        extra_column("年度", "meeting__held_on", Kind.YEAR),
+        extra_column("年度", "meeting__held_on", ColumnKind.YEAR),
     ]
     filters = [
         SearchFilter(label="件名・結果・資料・会議要録で検索"),

@@ -7,21 +7,21 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from councils.keeping import UPLOADS
-from councils.letters import drafting, obstacles, queries
+from councils.letters import blockers, letter_texts, queries
 from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, Consultation, CouncilLetter, LetterKind
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
-from nerima_core.dispatches.services import approvals, issues
+from nerima_core.dispatches.services import approvals, issuance
 from nerima_core.files import services as files
 from nerima_core.files.forms import Upload
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import Snapshot, require_unchanged
-from nerima_core.history.writing import Actor
+from nerima_core.history.fact_snapshots import Snapshot, require_unchanged
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department
 
 DRAFT_ACTIONS: dict[str, str] = {
@@ -40,7 +40,7 @@ def draft_council_letter(
     action = DRAFT_ACTIONS[kind]
     locked_meeting(item.meeting, actor, action)
     item = AgendaItem.objects.get(pk=item.pk)
-    if obstacle := obstacles.to_drafting(item, kind):
+    if obstacle := blockers.to_drafting(item, kind):
         raise DomainError(obstacle)
     existing = CouncilLetter.objects.current().filter(consultation__items=item, kind=kind).last()
     if existing is not None:
@@ -50,7 +50,7 @@ def draft_council_letter(
     letter = CouncilLetter(
         kind=kind, consultation=Consultation.objects.get(items=item), item=item, organ=organ, paper_day=on
     )
-    drafting.fill(letter, {})
+    letter_texts.fill(letter, {})
     _attach(letter, upload, actor)
     letter.store_as(actor, action=action)
     approvals.note_facts(_KIND, letter, actor=actor, action=action)
@@ -61,14 +61,14 @@ def draft_correction(old: CouncilLetter, sentence: str, on: date, actor: Actor) 
     """Draft a letter of today with the words of `old` and the present facts."""
     action = DRAFT_ACTIONS[old.kind]
     rules.require_action(actor, action)
-    if obstacle := obstacles.missing_source(old):
+    if obstacle := blockers.missing_source(old):
         raise DomainError(obstacle)
     names = ("kind", "consultation", "consultation_number", "item", "organ", "has_seal")
     copied = {name: getattr(old, name) for name in names} | _content(old)
     letter = CouncilLetter(**copied, paper_day=on, correction_note=sentence)
     if queries.outdated().filter(pk=old.pk).exists():
         letter.upload = None  # it states what no longer holds
-    drafting.fill(letter, Dispatch.objects.of(_KIND, old.pk).get().made_from)
+    letter_texts.fill(letter, Dispatch.objects.of(_KIND, old.pk).get().made_from)
     letter.store_as(actor, action=action)
     approvals.note_facts(_KIND, letter, actor=actor, action=action)
     return letter
@@ -85,7 +85,7 @@ def edit_council_letter(
     removes_upload: bool = False,
 ) -> CouncilLetter:
     """Save `values` by field name. Other words need the chair's confirmation again. Raises StaleEdit."""
-    letter = locked(letter, actor, _EDIT)
+    letter = lock_and_authorize(letter, actor, _EDIT)
     letter.check_lock(lock)
     before = _content(letter)
     for name, value in values.items():
@@ -105,11 +105,11 @@ def edit_council_letter(
 
 def take_facts(letter: CouncilLetter, made_from: Snapshot, actor: Actor) -> None:
     """Bring a locked draft up to date."""
-    if obstacle := obstacles.missing_source(letter):
+    if obstacle := blockers.missing_source(letter):
         raise DomainError(obstacle)
     letter.check_lock(letter.lock)  # whoever has it open sees that it changed
     stated = (str(letter.consultation_number), letter.resolution)
-    drafting.fill(letter, made_from)
+    letter_texts.fill(letter, made_from)
     if letter.upload is not None and stated != (str(letter.consultation_number), letter.resolution):
         letter.upload = None  # no fact can be put into it
         side_effects.report(
@@ -127,11 +127,11 @@ def confirm_opinion(
 
     Raises DomainError, FactsChanged, ValidationError.
     """
-    letter = locked(letter, actor, "confirm_opinion")
+    letter = lock_and_authorize(letter, actor, "confirm_opinion")
     if not letter.is_opinion:
         raise DomainError("会長の確認を記録するのは、答申書のみです。")
     require_finished(letter)
-    if (names := obstacles.member_names(letter)) and not reason.strip():
+    if (names := blockers.member_names(letter)) and not reason.strip():
         raise DomainError(f"{names}残す場合は、その理由を入力してください。")
     first = letter.item.meeting.held_on
     if not first <= confirmed_on <= on:
@@ -148,7 +148,7 @@ def confirm_opinion(
 def undo_opinion_confirmation(letter: CouncilLetter, *, reason: str, actor: Actor) -> CouncilLetter:
     """Take back a confirmation that was not given, with the 決裁 that rests on it."""
     action = "undo_opinion_confirmation"
-    letter = locked(letter, actor, action)
+    letter = lock_and_authorize(letter, actor, action)
     if letter.confirmed_on is None:
         raise DomainError("会長の確認は、記録されていません。")
     _clear_confirmation(letter)
@@ -159,20 +159,20 @@ def undo_opinion_confirmation(letter: CouncilLetter, *, reason: str, actor: Acto
 
 @transaction.atomic
 def drop_council_letter(letter: CouncilLetter, *, reason: str, actor: Actor) -> CouncilLetter:
-    letter = locked(letter, actor, "drop_council_letter")
-    issues.drop(letter, actor=actor, action="drop_council_letter", reason=reason)
+    letter = lock_and_authorize(letter, actor, "drop_council_letter")
+    issuance.drop(letter, actor=actor, action="drop_council_letter", reason=reason)
     return letter
 
 
 def require_finished(letter: CouncilLetter) -> None:
     """Raise DomainError unless the draft is complete and has the present facts."""
-    if obstacle := obstacles.missing_source(letter) or obstacles.unfinished_text(letter):
+    if obstacle := blockers.missing_source(letter) or blockers.unfinished_text(letter):
         raise DomainError(obstacle)
-    require_unchanged(approvals.Standing.of(kinds.get(_KIND), letter).changes)
+    require_unchanged(approvals.ApprovalState.of(kinds.get(_KIND), letter).changes)
 
 
 def _content(letter: CouncilLetter) -> dict[str, object]:
-    names = ("addressee", "sender", "title", "citation", "resolution", "upload", *drafting.SECTIONS[letter.kind])
+    names = ("addressee", "sender", "title", "citation", "resolution", "upload", *letter_texts.SECTIONS[letter.kind])
     return {name: getattr(letter, name) for name in names}
 
 

@@ -2,12 +2,12 @@
 
 from django.db.models import Q, QuerySet
 
-from councils.letters.drafting import issued_request
+from councils.letters.letter_texts import issued_request
 from councils.models import AgendaItem, CouncilLetter, LetterKind, MeetingPaper
 from councils.papers.readiness import UNDER_WAY
 from councils.papers.services import add_paper, remove_paper
 from nerima_core.files.services import content_of
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 def letter_papers(item: AgendaItem) -> QuerySet[MeetingPaper]:

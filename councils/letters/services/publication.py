@@ -4,19 +4,19 @@ from datetime import date
 
 from django.db import transaction
 
-from councils.letters import obstacles
+from councils.letters import blockers
 from councils.models import CouncilLetter, OpinionPublication
 from nerima_core.files.gate.services import require_cleared
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 
 
 @transaction.atomic
 def publish_opinion(letter: CouncilLetter, *, on: date, actor: Actor) -> OpinionPublication:
     """An opinion that is published again keeps its address and its first day. Raises DomainError, FileHeld."""
-    letter = locked(letter, actor, "publish_opinion")
-    if obstacle := obstacles.to_publication(letter):
+    letter = lock_and_authorize(letter, actor, "publish_opinion")
+    if obstacle := blockers.to_publication(letter):
         raise DomainError(obstacle)
     if letter.upload is not None:
         require_cleared(letter.upload)
@@ -28,9 +28,9 @@ def publish_opinion(letter: CouncilLetter, *, on: date, actor: Actor) -> Opinion
 @transaction.atomic
 def withhold_opinion(letter: CouncilLetter, *, reason: str, actor: Actor) -> OpinionPublication:
     """Decide against its publication, or end it. Raises DomainError, ReasonRequired."""
-    letter = locked(letter, actor, "withhold_opinion")
+    letter = lock_and_authorize(letter, actor, "withhold_opinion")
     if not letter.is_opinion:
-        raise DomainError(obstacles.to_publication(letter))
+        raise DomainError(blockers.to_publication(letter))
     return _publication_of(letter).store_as(actor, action="withhold_opinion", reason=reason, withheld_reason=reason)
 
 

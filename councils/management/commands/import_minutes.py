@@ -12,18 +12,18 @@ from django.db import transaction
 
 from councils.keeping import MINUTES
 from councils.minutes.importing import Plan, plan_of
+from councils.minutes.importing.datatypes import NOBODY, ImportIssue, Severity
+from councils.minutes.importing.line_roles import Answers, LineRole, Value
 from councils.minutes.importing.review import values_of
-from councils.minutes.importing.roles import Answers, Role, Value
-from councils.minutes.importing.shapes import NOBODY, Doubt, Weight
 from councils.minutes.services.importing import UnknownMembers, import_minutes, keep_file, refusals_of
 from nerima_core.common.commands import ProjectCommand
 from nerima_core.exchange.questions import Question
 from nerima_core.files.services import require_acceptable
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.history.write_context import SYSTEM, request_id
 
 USAGE = 2
-_ROLES = {name: role for role in Role for name in (role.value, role.label)}
+_ROLES = {name: role for role in LineRole for name in (role.value, role.label)}
 _VALUES = {name: value for value in Value for name in (value.value, value.label)}
 
 
@@ -105,7 +105,7 @@ def _require_lines(plan: Plan, options: dict[str, Any]) -> None:
             raise CommandError(f"{rows}行目は、空行か、ファイルにない行です。", returncode=USAGE)
 
 
-def _item(doubt: Doubt) -> dict[str, Any]:
+def _item(doubt: ImportIssue) -> dict[str, Any]:
     return Question(doubt.column, doubt.question).as_json(doubt.line) | {"value": doubt.words}
 
 
@@ -114,7 +114,7 @@ def _report(plan: Plan, refusals: list[str], options: dict[str, Any]) -> dict[st
     unknown = []
     if plan.unknown and not options["add_members"]:
         names = "、".join(map(str, plan.unknown))
-        unknown = [_item(Doubt(0, names, str(UnknownMembers(plan.unknown)), column=Value.ATTENDEES.label))]
+        unknown = [_item(ImportIssue(0, names, str(UnknownMembers(plan.unknown)), column=Value.ATTENDEES.label))]
     summaries = sum(one.speaker == NOBODY for one in text.said)
     read = [(0, {Value(name).label: value for name, value in values_of(plan).items()})]
     read += [(item.line, {"議題": item.title, "説明担当課": item.presenter}) for item in text.items]
@@ -132,7 +132,7 @@ def _report(plan: Plan, refusals: list[str], options: dict[str, Any]) -> dict[st
         "doubts": [{"line": one.line, "words": one.words, "question": one.question} for one in plan.doubts],
         "questions": [*map(_item, plan.questions()), *unknown],
         "notes": [*map(_item, plan.doubts), *unknown],
-        "errors": [*map(_item, plan.questions(Weight.OPEN if options["strict"] else Weight.RISKY)), *unknown],
+        "errors": [*map(_item, plan.questions(Severity.OPEN if options["strict"] else Severity.RISKY)), *unknown],
         "refusals": refusals,
         "lines": [{"row": line.number, "role": line.role.value} for line in text.lines],
         "read": [{"row": row, "values": values} for row, values in read],

@@ -13,15 +13,15 @@ from django.utils.html import format_html
 
 from councils.agenda.numbering import next_meetings, series_of, term_on
 from councils.meetings import stretches
+from councils.meetings.previous_input import typed_before
 from councils.meetings.services.attendance import Entry, Row, office_holders, saved_row, stretches_of
 from councils.meetings.services.meetings import EDITABLE
-from councils.meetings.undone import typed_before
 from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, MeetingStatus, Office, Restart, Term
 from nerima_core.common import wareki
 from nerima_core.common.formfields import ClockField
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.validators import long_text, reason_text
-from nerima_core.web.forms import area, day_box, text_box
+from nerima_core.web.forms import date_field, textarea_field, textarea_widget
 
 COUNT = {"class": "num-in", "inputmode": "numeric"}
 MOST = 999
@@ -34,22 +34,22 @@ def count_field(label: str, *, least: int = 0, most: int = MOST, **options: Any)
     return forms.IntegerField(label=label, min_value=least, max_value=most, widget=forms.TextInput(COUNT), **options)
 
 
-class MeetingForm(WardForm):
+class MeetingForm(ProjectForm):
     """What the forms of a new and of an existing meeting share."""
 
-    held_on = day_box("開催日")
+    held_on = date_field("開催日")
     starts_at = ClockField(label="開会の時刻", required=False)
     place = forms.CharField(label="場所", required=False, max_length=200)
-    papers_due_on = day_box("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
+    papers_due_on = date_field("資料の提出期限", required=False, help_text="期限カレンダーに表示します。")
     is_closed = forms.BooleanField(label="会議を非公開にする", required=False)
-    closed_ground = text_box("非公開の理由", required=False, help_text="内部の記録です。公表しません。")
+    closed_ground = textarea_field("非公開の理由", required=False, help_text="内部の記録です。公表しません。")
 
     is_written = forms.BooleanField(
         label="書面開催にする",
         required=False,
         help_text="開催日は、結果の日付とする日です。時刻と場所は保存しません。書面開催の可否は、条例や規則で確認してください。",
     )
-    replies_due_on = day_box("書面の回答期限", required=False)
+    replies_due_on = date_field("書面の回答期限", required=False)
     optional_notes = {
         "closed_ground": "非公開のときは必須",
         "replies_due_on": "書面開催のときは必須",
@@ -174,15 +174,15 @@ class EditMeetingForm(MeetingForm):
         return {"lock": given.pop("lock"), "values": given}
 
 
-class ConveneForm(WardForm):
+class ConveneForm(ProjectForm):
     """開催通知."""
 
     issuer = forms.CharField(
         label="発信者", required=False, max_length=200, help_text="会長が招集するときは、会長の職名と氏名に改めます。"
     )
     has_seal = forms.BooleanField(label="公印を押す（未選択の場合は公印省略）", required=False)
-    reply_by = day_box("出欠の回答期限", required=False)
-    text = forms.CharField(label="追記事項", required=False, widget=area(4), validators=[long_text])
+    reply_by = date_field("出欠の回答期限", required=False)
+    text = forms.CharField(label="追記事項", required=False, widget=textarea_widget(4), validators=[long_text])
     allow_missing = forms.BooleanField(label="外字・未対応文字は〓で印刷する", required=False)
 
     def __init__(self, *args: Any, is_written: bool = False, **kwargs: Any) -> None:
@@ -191,7 +191,7 @@ class ConveneForm(WardForm):
             del self.fields["reply_by"]
 
 
-class CloseMeetingForm(WardForm):
+class CloseMeetingForm(ProjectForm):
     """閉会."""
 
     starts_at = ClockField(label="開会の時刻")
@@ -222,25 +222,25 @@ def _likely_end(meeting: Meeting) -> time | None:
     return now.time() if now.date() == meeting.held_on else None
 
 
-class CancelMeetingForm(WardForm):
+class CancelMeetingForm(ProjectForm):
     """中止."""
 
-    reason = forms.CharField(label="中止の理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="中止の理由", widget=textarea_widget(3), validators=[reason_text])
 
     @staticmethod
     def of(meeting: Meeting) -> dict[str, Any]:
         return {"reason": typed_before(meeting, "undo_cancellation", "cancel_reason").get("cancel_reason")}
 
 
-class UndoCancellationForm(WardForm):
+class UndoCancellationForm(ProjectForm):
     """中止の取消し."""
 
-    reason = forms.CharField(label="理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="理由", widget=textarea_widget(3), validators=[reason_text])
     number = count_field("回", least=1)
     optional_notes = {"number": "元の回を他の会議が使用している場合は必須"}
 
 
-class AttendanceForm(WardForm):
+class AttendanceForm(ProjectForm):
     """出欠: one row of boxes for each member of the roster.
 
     Each box carries what it showed: whom somebody else changed meanwhile is not put back by this form.
@@ -324,7 +324,7 @@ class AttendanceForm(WardForm):
         return self._typed(row, {f"{name}-{row.pk}": value for name, value in (shown | {"when": when}).items()})
 
 
-class ExceptionForm(WardForm):
+class ExceptionForm(ProjectForm):
     """One member who was absent, came late or left early."""
 
     attendance = forms.ModelChoiceField(
@@ -358,7 +358,7 @@ class ExceptionForm(WardForm):
         return {"attendance": given["attendance"], "came": given["came"] == "yes", "stretches": given["when"]}
 
 
-class ChairForm(WardForm):
+class ChairForm(ProjectForm):
     """議長: an office or a member, from an item on."""
 
     office = forms.ChoiceField(label="役職", choices=[("", "役職なし（委員を選択）"), *Office.choices], required=False)

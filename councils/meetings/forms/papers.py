@@ -6,7 +6,7 @@ from django import forms
 
 from councils.models import AgendaItem, Meeting, Subject
 from councils.papers.forms import AddPaperForm
-from nerima_core.web.forms import StepForm, day_box
+from nerima_core.web.forms import StepForm, date_field
 
 
 def narrow_to_item(form: AddPaperForm, item: AgendaItem) -> None:
@@ -19,7 +19,7 @@ def narrow_to_item(form: AddPaperForm, item: AgendaItem) -> None:
 
 
 class DistributionDayForm(StepForm):
-    distributed_on = day_box("送付日")
+    distributed_on = date_field("送付日")
 
 
 def offered_sending_day(meeting: Meeting, today: date) -> date | None:

@@ -7,7 +7,7 @@ from django import forms
 from councils.models import Attendance, Meeting
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.wareki import format_date
-from nerima_core.web.forms import StepForm, text_box
+from nerima_core.web.forms import StepForm, textarea_field
 
 
 class RepliesForm(StepForm):
@@ -26,7 +26,9 @@ class RepliesForm(StepForm):
                 initial=format_date(row.replied_on, "short") if row.replied_on else "",
                 widget=forms.TextInput(attrs={"class": "in-d w-date"}),
             )
-            self.fields[f"reply-{row.pk}"] = text_box(f"回答の内容：{row}", rows=1, required=False, initial=row.reply)
+            self.fields[f"reply-{row.pk}"] = textarea_field(
+                f"回答の内容：{row}", rows=1, required=False, initial=row.reply
+            )
 
     def rows(self) -> list[tuple[Attendance, list[forms.BoundField]]]:
         """Each member with the two fields."""

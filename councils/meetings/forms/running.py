@@ -11,14 +11,14 @@ from councils.meetings.quorum import clock_of
 from councils.models import BlockKind, Extent, Meeting, Method, OutcomePhrase, Result
 from councils.models.votes import FITTING, POINT_WORDS
 from nerima_core.common.formfields import ClockField
-from nerima_core.common.forms import WardForm
-from nerima_core.web.forms import text_box
+from nerima_core.common.forms import ProjectForm
+from nerima_core.web.forms import textarea_field
 
 _CONTINUED = "継続審議（持越し）"
 _WITHOUT_VOTE = (Result.REPORTED, Result.CONTINUED, Result.WITHDRAWN)
 
 
-class ItemsForm(WardForm):
+class ItemsForm(ProjectForm):
     """議題の選択: the items of the agenda that have no outcome yet."""
 
     items = forms.TypedMultipleChoiceField(
@@ -79,9 +79,9 @@ class SettleForm(ItemsForm):
         required=False,
         widget=forms.TextInput(attrs={"list": "phrases"}),
     )
-    conditions = text_box("付された条件", rows=2, required=False)
-    opinion = text_box("付帯意見", rows=2, required=False, help_text="条件としない意見です。")
-    dissent = text_box("反対の意見", rows=2, required=False)
+    conditions = textarea_field("付された条件", rows=2, required=False)
+    opinion = textarea_field("付帯意見", rows=2, required=False, help_text="条件としない意見です。")
+    dissent = textarea_field("反対の意見", rows=2, required=False)
     optional_notes = {
         "method": "答申のときは必須",
         "conditions": "条件付承認のときは必須",

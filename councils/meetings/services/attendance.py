@@ -26,7 +26,7 @@ from councils.papers.readiness import UNDER_WAY
 from nerima_core.common.wareki import format_date
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 

@@ -14,15 +14,15 @@ from councils.meetings.sheets import CODE, notice_values
 from councils.models import Body, Convocation, Meeting, MeetingStatus
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches.models import IN_FORCE, Dispatch
-from nerima_core.dispatches.services import issues
-from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
+from nerima_core.dispatches.services import issuance
+from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
 from nerima_core.files import services as files
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.municipality import signature
 from nerima_core.printing import output, sheets
 from nerima_core.printing.errors import NoLayout
-from nerima_core.printing.prose.filling import is_unfilled
+from nerima_core.printing.prose.placeholders import is_unfilled
 
 PAPER_KIND = "convocation"
 
@@ -44,7 +44,7 @@ def convene_meeting(
     document_number: str = "",
     issuer: str = "",
     has_seal: bool = False,
-    particulars: Particulars = NO_PARTICULARS,
+    particulars: IssueDetails = NO_PARTICULARS,
 ) -> Meeting:
     """会議の招集: the 開催通知 of today is kept as the PDF that goes out; a second one replaces the first.
 
@@ -58,7 +58,7 @@ def convene_meeting(
     day = particulars.sent_on or today
     notice = _notice(meeting, day, reply_by=reply_by, **fields)
     given = {"particulars": particulars, "options": fields | {"reply_by": reply_by and str(reply_by)}}
-    with issues.issue(PAPER_KIND, meeting, on=today, actor=actor, **given):
+    with issuance.issue(PAPER_KIND, meeting, on=today, actor=actor, **given):
         meeting.store_as(actor, action="convene_meeting", status=MeetingStatus.CONVENED, convened_on=day)
         notice.save_as(actor, action="convene_meeting")
         meeting.replacement = replacement(meeting)

@@ -16,7 +16,7 @@ from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import update_headings
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.records.proposals.upgrading import STORE_APPROVAL_DAY
 from registry.records.states import Route
 

@@ -29,7 +29,7 @@ from councils.models.meetings import WRITTEN
 from nerima_core.common.wareki import format_date
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable, with_note
 from nerima_core.organization import rules
 

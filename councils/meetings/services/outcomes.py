@@ -17,11 +17,11 @@ from councils.models import AgendaItem, BlockKind, Extent, Meeting, MeetingStatu
 from councils.models.votes import APPROVALS, FITTING, NO_DECISION, result_label
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from registry.records.models import Proposal
 from registry.records.proposals.services.conditions import conditions_of
 from registry.records.proposals.services.locks import lock_proposal
@@ -248,7 +248,7 @@ def undo_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
     """
     if outcome.item.proposal is not None:  # first, as when the undo starts from the proposal
         lock_proposal(outcome.item.proposal)
-    outcome = locked(outcome, actor, "undo_outcome", ["item__meeting"])
+    outcome = lock_and_authorize(outcome, actor, "undo_outcome", ["item__meeting"])
     if not outcome.is_undone:
         take_back(outcome, actor=actor, action="undo_outcome", reason=reason)
     return outcome

@@ -9,7 +9,7 @@ from councils.agenda.agenda import Part
 from councils.meetings.locks import locked_meeting
 from councils.models import Meeting, MeetingStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 _ACTION = "number_file_papers"
 

@@ -14,7 +14,7 @@ from councils.models.votes import NO_DECISION
 from councils.papers.enclosures import follow_issued_reports
 from incidents.models import Statement
 from nerima_core.history.signals import rows_written
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.records.models import Proposal
 from registry.records.proposals import undo_signals
 from registry.records.proposals.services.locks import lock_proposal

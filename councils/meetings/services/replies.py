@@ -9,7 +9,7 @@ from django.utils import timezone
 from councils.meetings.locks import locked_meeting
 from councils.models import Meeting
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic

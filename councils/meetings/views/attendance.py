@@ -24,14 +24,14 @@ from councils.meetings.views.steps import (
     find_meeting,
 )
 from councils.models import Attendance, Chairing, Meeting
-from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.common.request_cache import with_request_cache
 from nerima_core.organization.http import SignedInRequest
-from nerima_core.web.editing import ActionView
+from nerima_core.web.service_views import ActionView
 
 SECTION = "meeting_attendance"
 
 
-@shares_reads
+@with_request_cache
 def meeting_attendance(request: SignedInRequest, pk: int) -> HttpResponse:
     meeting = find_meeting(request, SECTION, pk)
     if meeting.is_written:
@@ -114,7 +114,7 @@ class RecordPresenceView(RosterFormView):
         return _roster(self.object, form)
 
 
-@method_decorator(shares_reads, name="get")
+@method_decorator(with_request_cache, name="get")
 class RecordRepliesView(RosterFormView):
     """書面の回答, for the whole roster at once."""
 

@@ -7,8 +7,8 @@ from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
 from councils.models import Meeting
-from nerima_core.printing import imprint, output, pdf, sheets
-from nerima_core.printing.answering import answer_pdf
+from nerima_core.printing import document_info, output, pdf, sheets
+from nerima_core.printing.responses import pdf_response
 
 
 def excerpt_pdf(request: HttpRequest, code: str, meeting: Meeting, values: Mapping[str, Any]) -> HttpResponse:
@@ -19,7 +19,7 @@ def excerpt_pdf(request: HttpRequest, code: str, meeting: Meeting, values: Mappi
 
     def printed(allow_missing: bool) -> bytes:
         fragment = sheets.render_fragment(sheet, values, sheets.layout_for(sheet, meeting, today=today))
-        with imprint.using(day=today):
+        with document_info.using(day=today):
             return pdf.render(output.checked([fragment], allow_missing=allow_missing), title=title)
 
-    return answer_pdf(request, printed, name=f"{code}-{meeting.pk}-抄", record=title, back=meeting.get_absolute_url())
+    return pdf_response(request, printed, name=f"{code}-{meeting.pk}-抄", record=title, back=meeting.get_absolute_url())

@@ -45,7 +45,7 @@ from councils.models import (
     MeetingStatus,
     Term,
 )
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.dispatches.forms import ISSUING
 from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
 from nerima_core.dispatches.views.mixins import IssueMixin
@@ -53,12 +53,12 @@ from nerima_core.history.errors import DomainError
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.municipality import renewed_signature, signature
 from nerima_core.printing.letterhead import unset_contact
-from nerima_core.web.columns import DATE, Column, Kind, extra_column, state_column
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.columns import DATE, Column, ColumnKind, extra_column, state_column
+from nerima_core.web.error_handling import errors_to_form, errors_to_message, refuse_output
 from nerima_core.web.filters import LinkFilter, ParameterFilter, SearchFilter, YearParameter
 from nerima_core.web.lists import ListView
-from nerima_core.web.refusals import refusals_as_message, refusals_in, refuse_output
 from nerima_core.web.routes import link_to
+from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.sheets import sheet_pdf
 
 
@@ -83,8 +83,8 @@ class MeetingListView(ListView):
             lambda row: row.minutes.status_words if hasattr(row, "minutes") else "なし",
             export_label="要録",
         ),
-        extra_column("年度", "held_on", Kind.YEAR),
-        extra_column("期", "term__number", Kind.NUMBER),
+        extra_column("年度", "held_on", ColumnKind.YEAR),
+        extra_column("期", "term__number", ColumnKind.NUMBER),
     ]
     filters = [
         SearchFilter(label="場所・議題で検索"),
@@ -132,7 +132,7 @@ class CreateMeetingView(ServiceFormView):
             return result
         if matter := self.request.GET.get("matter"):
             return reverse("bring_matter", query={"matter": matter})
-        if proposal := row_number(self.request.GET.get("proposal", "")):
+        if proposal := parse_pk(self.request.GET.get("proposal", "")):
             return reverse("choose_meeting", args=[proposal])
         return result
 
@@ -175,7 +175,7 @@ class ConveneMeetingView(IssueMixin, MeetingFormView):
         sent = self.request.POST
         if sent.get(ISSUING) == AS_OFFERED:  # the button of its step, beside which nothing can be typed
             return super().form_valid(form)
-        with refusals_in(form):
+        with errors_to_form(form):
             preview = self._preview(form.cleaned_data)
             if "preview" not in sent:
                 if sent.get("previewed") == preview["previewed"] or SUBMIT in sent:  # the approver will read it
@@ -219,7 +219,7 @@ class OpenMeetingView(MeetingActionView):
     def succeed(self, result: Any) -> HttpResponse:
         """The meeting is open even where its roster cannot be called."""
         if self.request.POST.get("everyone"):
-            with refusals_as_message(self.request):
+            with errors_to_message(self.request):
                 self.success_message += all_present_message(record_all_present(result, actor=self.user))
         return super().succeed(result)
 

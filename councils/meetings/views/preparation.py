@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from django.http import HttpResponse
 
-from councils.agenda import ordering, points
+from councils.agenda import consultation_points, ordering
 from councils.agenda.agenda import Part
 from councils.agenda.changes import agenda_changes
 from councils.agenda.forms import PointForm
@@ -14,22 +14,22 @@ from councils.agenda.ordering import Order
 from councils.agenda.services.agenda import StaleAgenda
 from councils.meetings.agenda_rows import agenda_rows
 from councils.meetings.errors import NoBodyRule
-from councils.meetings.letter_cells import LetterCell, letter_cells
+from councils.meetings.letter_status import LetterCell, letter_cells
+from councils.meetings.pending_items import WaitingMatter, waiting_matters
 from councils.meetings.quorum import needed_of
 from councils.meetings.roster import AmbiguousTermError, roster_of
 from councils.meetings.sections import PREPARATION
 from councils.meetings.services.paper_numbers import are_numbers_cited, new_numbers
-from councils.meetings.views.frame import MeetingPage, Roster
+from councils.meetings.views.page_context import MeetingPage, Roster
 from councils.meetings.views.steps import find_meeting
-from councils.meetings.waiting import WaitingMatter, waiting_matters
 from councils.models import Answer, BodyKind, LetterKind, Meeting, MeetingStatus
 from councils.papers.readiness import UNDER_WAY, remarks
 from councils.papers.uploads import flagged_by_paper
-from nerima_core.common.repeated_reads import shares_reads
-from nerima_core.common.views import answer_form
+from nerima_core.common.request_cache import with_request_cache
+from nerima_core.common.views import render_form
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
-from nerima_core.web.steps import awaited, current
+from nerima_core.web.steps import blocking_step, current_step
 
 _ACTIONS = [
     "arrange_agenda", "refresh_agenda", "add_agenda_block", "edit_agenda_block", "add_agenda_item", "put_on_agenda",
@@ -40,7 +40,7 @@ _ACTIONS = [
 _MOST_WAITING = 50
 
 
-@shares_reads
+@with_request_cache
 def view_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
     return preparation_page(request, find_meeting(request, PREPARATION, pk))
 
@@ -73,7 +73,7 @@ def preparation_page(
     waiting = _waiting(meeting, waiting_lines, request.GET.get("chosen", ""))
     steps = [notice.step, *(cell.step for cell in letters.values() if cell.step)]
     # A paper that waits for its 決裁 has no button, but what follows it is not the next step yet.
-    if awaited([notice.step]) is None and not any(cell.is_unissued for cell in letters.values()):
+    if blocking_step([notice.step]) is None and not any(cell.is_unissued for cell in letters.values()):
         steps.append(packet.step)
         if packet.shows != "making":  # that card comes back by itself, with the next primary button
             steps.append(opening)
@@ -81,7 +81,7 @@ def preparation_page(
     is_interrupted = bool(roster or stale or changes or waiting["chosen"] or not page.lines)
     is_out_of_order = "number_file_papers" in page.may and bool(new_numbers(meeting, page.parts))
     leaves_some_out = waiting_lines and page.lines and meeting.status == MeetingStatus.PREPARING
-    offers_point = "consult_on_point" in page.may and any(map(points.may_consult, page.lines))
+    offers_point = "consult_on_point" in page.may and any(map(consultation_points.may_consult, page.lines))
     context = {
         **page.context(),
         **waiting,
@@ -95,20 +95,20 @@ def preparation_page(
         "packet": packet,
         "may_renumber": is_out_of_order and not are_numbers_cited(meeting) and packet.shows != "making",
         "opening": opening,
-        "primary": None if is_interrupted else current(steps),
+        "primary": None if is_interrupted else current_step(steps),
         "has_notice_record": page.steps.notice_dispatch is not None and rules.may(request.user, "view_dispatch"),
         "notice_remark": f"付議待ちの{len(waiting_lines)}件は含みません。" if leaves_some_out else "",
         "packet_remark": _packet_remark(page, letters.values()),
         "point_field": PointForm.base_fields["point"],
         "ground_field": PointForm.base_fields["ground"],
         "has_closed_item": any(line.item.is_closed for line in page.lines),
-        "next_number": points.next_number(meeting) if offers_point else None,
+        "next_number": consultation_points.next_number(meeting) if offers_point else None,
         "remarks": remarks(meeting, page.parts) if meeting.status in UNDER_WAY and not page.hidden else [],
         "distributions": [] if page.hidden else meeting.distributions.select_related("file", "paper"),
         "follow_ups": page.follow_ups(),
         **(roster or {}),
     }
-    return answer_form(request, "councils/meeting/preparation.html", context, invalid=stale is not None)
+    return render_form(request, "councils/meeting/preparation.html", context, invalid=stale is not None)
 
 
 def _waiting(meeting: Meeting, lines: Sequence[WaitingMatter], chosen_key: str) -> dict[str, object]:

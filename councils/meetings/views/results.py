@@ -7,21 +7,21 @@ from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
 from councils.letters import queries
-from councils.meetings.letter_cells import LetterCell, letter_cells
+from councils.meetings.letter_status import LetterCell, letter_cells
 from councils.meetings.sections import RESULTS
-from councils.meetings.views.frame import MeetingPage, Roster
+from councils.meetings.views.page_context import MeetingPage, Roster
 from councils.meetings.views.running import Row
 from councils.meetings.views.steps import find_meeting
 from councils.models import LetterKind, Meeting
-from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.common.request_cache import with_request_cache
 from nerima_core.organization.http import SignedInRequest
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 
 _ACTIONS = ["draft_opinion", "create_followup", "undo_outcome", "name_ward_side"]
 
 
 @require_GET
-@shares_reads
+@with_request_cache
 def meeting_results(request: SignedInRequest, pk: int) -> HttpResponse:
     return results_page(request, find_meeting(request, RESULTS, pk))
 
@@ -58,7 +58,7 @@ def results_page(request: SignedInRequest, meeting: Meeting, *, roster: Roster |
         "opening": page.steps.opening(),
         "minutes": minutes,
         "packet": page.packet_card(),
-        "primary": None if roster else current([results, *opinions, minutes.step]),
+        "primary": None if roster else current_step([results, *opinions, minutes.step]),
         "ward_form": page.ward_form(),
         "follow_ups": page.follow_ups(),
         **(roster or {}),

@@ -21,14 +21,14 @@ from councils.meetings.sections import DAY
 from councils.meetings.services import outcomes
 from councils.meetings.services.attendance import record_presence, stretches_of
 from councils.meetings.stretches import format_stretches
-from councils.meetings.views.frame import MeetingPage, Roster
+from councils.meetings.views.page_context import MeetingPage, Roster
 from councils.meetings.views.steps import MeetingFormView, find_meeting
 from councils.models import AgendaItem, Attendance, BlockKind, Meeting, MeetingStatus, Method, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
-from nerima_core.common.views import answer_form, go_to
+from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.organization import rules
+from nerima_core.web.error_handling import errors_to_form
 from nerima_core.web.forms import ReasonForm
-from nerima_core.web.refusals import refusals_in
 from registry.records.states import Status
 
 _ACTIONS = [
@@ -66,13 +66,13 @@ def run_meeting(request: HttpRequest, pk: int) -> HttpResponse:
     form = _settle_form(request, meeting)
     if form.is_bound and form.is_valid():
         rules.require(request.user, "record_outcome", meeting)
-        with refusals_in(form):
+        with errors_to_form(form):
             try:
                 outcomes.settle_items(meeting, form.chosen(), actor=request.user, **form.arguments())
             except outcomes.TimeNeeded as refusal:
                 raise ValidationError({"taken_at": str(refusal)}) from refusal
             messages.success(request, "結果を記録しました。")
-            return go_to(request, "run_meeting", pk=meeting.pk)
+            return htmx_redirect(request, "run_meeting", pk=meeting.pk)
     return day_page(request, meeting, settle=form)
 
 
@@ -85,9 +85,9 @@ def begin_items(request: HttpRequest, pk: int) -> HttpResponse:
         if (at := form.cleaned_data["at"] or moment) is None:
             form.add_error("at", "審議開始の時刻を入力してください。")
         else:
-            with refusals_in(form):
+            with errors_to_form(form):
                 outcomes.begin_items(meeting, form.chosen(), at=at, actor=request.user)
-                return go_to(request, "run_meeting", pk=meeting.pk)
+                return htmx_redirect(request, "run_meeting", pk=meeting.pk)
     return day_page(request, meeting, begin=form)
 
 
@@ -97,10 +97,10 @@ def record_exception(request: HttpRequest, pk: int) -> HttpResponse:
     meeting = find_meeting(request, "record_exception", pk)
     form = ExceptionForm(request.POST, meeting=meeting)
     if form.is_valid():
-        with refusals_in(form):
+        with errors_to_form(form):
             row = record_presence(actor=request.user, **form.arguments())
             messages.success(request, f"{row}の出欠を記録しました。")
-            return go_to(request, "run_meeting", pk=meeting.pk)
+            return htmx_redirect(request, "run_meeting", pk=meeting.pk)
     return day_page(request, meeting, exception=form)
 
 
@@ -205,7 +205,7 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
         "ward_side": meeting.ward_attendees.filter(is_removed=False).count(),
         **(roster or {}),
     }
-    return answer_form(
+    return render_form(
         request, "councils/meeting/day.html", context, invalid=any(form.is_bound for form in sent.values())
     )
 

@@ -4,18 +4,18 @@ from django.http import HttpResponse
 from django.views.decorators.http import require_GET
 
 from councils.meetings.sections import DAY, RESULTS, present_view
-from councils.meetings.views.frame import Roster
+from councils.meetings.views.page_context import Roster
 from councils.meetings.views.preparation import preparation_page
 from councils.meetings.views.results import results_page
 from councils.meetings.views.running import day_page
 from councils.meetings.views.steps import find_meeting
 from councils.models import Meeting
-from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.common.request_cache import with_request_cache
 from nerima_core.organization.http import SignedInRequest
 
 
 @require_GET
-@shares_reads
+@with_request_cache
 def view_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
     return present_page(request, find_meeting(request, "view_meeting", pk))
 

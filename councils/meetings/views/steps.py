@@ -11,7 +11,7 @@ from django.utils.functional import cached_property
 from councils.meetings.sections import meeting_frame
 from councils.models import Meeting
 from nerima_core.organization import rules
-from nerima_core.web.editing import ActionView, ServiceFormView, ServiceView
+from nerima_core.web.service_views import ActionView, ServiceFormView, ServiceView
 
 _MEETINGS = Meeting.objects.select_related("body", "term")
 

@@ -7,7 +7,7 @@ from django import forms
 from councils.meetings.forms.meetings import count_field
 from councils.models import Body, BodyKind, Quorum, Restart
 from councils.models.categories import categories
-from nerima_core.web.forms import StepForm, day_box
+from nerima_core.web.forms import StepForm, date_field
 
 _CHOOSE = [("", "選択してください")]
 _RULE = ("session_restart", "consultation_restart", "quorum", "basis")
@@ -34,8 +34,8 @@ class BodyForm(StepForm):
     basis = forms.CharField(label="根拠", max_length=300, required=False, help_text="条例や要綱の名称と条項")
     omits_letters = forms.BooleanField(label="諮問書と答申書を使用しない", required=False)
     term_number = count_field("現在の期", least=1)
-    starts_on = day_box("期の開始日", required=False)
-    ends_on = day_box("期の終了日", required=False)
+    starts_on = date_field("期の開始日", required=False)
+    ends_on = date_field("期の終了日", required=False)
     optional_notes = {"parent": "小委員会のときは必須", "term_number": "期ごとに数えるときは必須"}
 
     def clean(self) -> dict[str, Any]:

@@ -8,10 +8,10 @@ from councils.meetings.forms.meetings import count_field, usual_body
 from councils.models import Appointment, Body, Office, Term
 from councils.models.categories import categories
 from councils.models.members import FORMER_NAMES, NAME
-from nerima_core.common.forms import WardForm
-from nerima_core.common.rows import Column, RowsFormField, RowsWidget
+from nerima_core.common.forms import ProjectForm
+from nerima_core.common.row_fields import Column, RowsFormField, RowsWidget
 from nerima_core.organization.edit_effects import CONFIRMED, ConfirmingForm
-from nerima_core.web.forms import RowForm, day_box
+from nerima_core.web.forms import OptimisticLockForm, date_field
 
 
 def offered_categories(current: str = "") -> dict[str, str]:
@@ -19,7 +19,7 @@ def offered_categories(current: str = "") -> dict[str, str]:
     return {code: row.name for code, row in categories().items() if row.is_offered or code == current}
 
 
-class EditAppointmentForm(RowForm):
+class EditAppointmentForm(OptimisticLockForm):
     """委嘱の編集."""
 
     given_name = forms.CharField(label="名", required=False, max_length=40, help_text="不明の場合は空欄にします。")
@@ -27,11 +27,11 @@ class EditAppointmentForm(RowForm):
         label="同姓の区別", required=False, max_length=10, help_text="例：三。空欄の場合は、名の最初の文字とします。"
     )
     category = forms.ChoiceField(label="区分", required=False)
-    starts_on = day_box("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
-    ends_on = day_box("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
+    starts_on = date_field("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
+    ends_on = date_field("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
     member_lock = forms.IntegerField(widget=forms.HiddenInput)
     surname = forms.CharField(label="姓", required=False, max_length=40)
-    renamed_on = day_box(
+    renamed_on = date_field(
         "氏名を変更した日",
         required=False,
         help_text="前日までの会議には、元の氏名が残ります。誤記の訂正では、空欄にします。",
@@ -67,15 +67,15 @@ class SeatsWidget(RowsWidget):
         return [row for row in rows if any(row.get(column) for column in (*NAME, "office"))]
 
 
-class AppointAllForm(WardForm):
+class AppointAllForm(ProjectForm):
     """名簿の委嘱: a member a row, into a term, or into the body alone where it has no terms."""
 
     body = forms.ModelChoiceField(
         label="審議体", queryset=Body.objects.all(), required=False, empty_label="選択してください"
     )
     term = forms.ModelChoiceField(label="期", queryset=Term.objects.none(), required=False, empty_label="期なし")
-    starts_on = day_box("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
-    ends_on = day_box("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
+    starts_on = date_field("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
+    ends_on = date_field("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
     optional_notes = {"body": "期を選択しないときは必須", "term": "期のある審議体では必須"}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -107,22 +107,22 @@ class AppointAllForm(WardForm):
         return given
 
 
-class TermForm(WardForm):
+class TermForm(ProjectForm):
     """期の登録."""
 
     body = forms.ModelChoiceField(label="審議体", queryset=Body.objects.all(), empty_label="選択してください")
     number = count_field("期", least=1, required=True)
-    starts_on = day_box("開始日", required=False, help_text="不明の場合は空欄にします。")
-    ends_on = day_box("終了日", required=False)
+    starts_on = date_field("開始日", required=False, help_text="不明の場合は空欄にします。")
+    ends_on = date_field("終了日", required=False)
 
 
-class OfficeForm(WardForm):
+class OfficeForm(ProjectForm):
     """役職の就任."""
 
     office = forms.ChoiceField(label="役職", choices=[("", "選択してください"), *Office.choices])
-    starts_on = day_box("就任の日", required=False, help_text="空欄の場合は、委嘱の日とします。")
-    ends_on = day_box("退任の日", required=False, help_text="空欄の場合は、解嘱の日とします。")
+    starts_on = date_field("就任の日", required=False, help_text="空欄の場合は、委嘱の日とします。")
+    ends_on = date_field("退任の日", required=False, help_text="空欄の場合は、解嘱の日とします。")
 
 
-class EditOfficeForm(OfficeForm, RowForm):
+class EditOfficeForm(OfficeForm, OptimisticLockForm):
     """役職の編集."""

@@ -11,9 +11,9 @@ from django.db import transaction
 from councils.models import Body, BodyRule, MemberCategory, OutcomePhrase, Result, Term
 from councils.models.categories import categories
 from nerima_core.common.text import name_key
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.renaming import Renaming, with_name
+from nerima_core.organization.municipality_changes import Renaming, with_name
 
 
 @transaction.atomic

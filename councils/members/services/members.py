@@ -9,12 +9,12 @@ from django.db import transaction
 from django.db.models import Max
 
 from councils.meetings.services.attendance import extend_rolls
-from councils.members.closed_meetings import ClosedMeetings
+from councils.members.past_meeting_effects import ClosedMeetings
 from councils.models import Appointment, Body, Member, OfficeHolding, Term
 from councils.models.members import NAME, overlap
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.edit_effects import require_confirmed
 

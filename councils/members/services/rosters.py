@@ -9,7 +9,7 @@ from django.db.models import Max
 
 from councils.models import Appointment, Category, Member, MemberCategory, OfficeHolding
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @dataclass

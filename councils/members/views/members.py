@@ -24,13 +24,13 @@ from councils.models.categories import category_name
 from councils.models.members import NAME
 from nerima_core.common.paging import page_of
 from nerima_core.common.templatetags.wording import wareki_dense
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.organization import rules
 from nerima_core.web.columns import Column
-from nerima_core.web.editing import ActionView, ServiceView
 from nerima_core.web.filters import LinkFilter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
+from nerima_core.web.service_views import ActionView, ServiceView
 
 UNKNOWN = "不明"
 SECTION = "view_member"
@@ -131,7 +131,7 @@ class BeginTermView(RosterFormView):
 
     def get_initial(self) -> dict[str, Any]:
         """The term after the last one of `?body=`, else of the usual body."""
-        last = Term.objects.filter(body=row_number(self.request.GET.get("body", "")) or usual_body()).last()
+        last = Term.objects.filter(body=parse_pk(self.request.GET.get("body", "")) or usual_body()).last()
         if last is None:
             return {}
         return {
@@ -161,7 +161,7 @@ class AppointMembersView(RosterFormView):
 
     def get_initial(self) -> dict[str, Any]:
         """`?term=`, else the newest without members, with those who sat at the end of the term before it."""
-        key, empty = row_number(self.request.GET.get("term", "")), Term.objects.filter(appointments=None)
+        key, empty = parse_pk(self.request.GET.get("term", "")), Term.objects.filter(appointments=None)
         if (term := (empty.filter(pk=key) if key else empty).order_by("pk").last()) is None:
             return {}
         last = term.body.terms.filter(number__lt=term.number, appointments__isnull=False).last()

@@ -5,24 +5,24 @@ from typing import Any
 from django import forms
 
 from councils.keeping import LIMIT
-from councils.minutes.closed_items import misplaced_speech_warning
+from councils.minutes.closed_item_warnings import misplaced_speech_warning
 from councils.minutes.drafting import ward_side_of
-from councils.minutes.forms.ward_side import SpeakerFieldsForm
+from councils.minutes.forms.attending_officials import SpeakerFieldsForm
 from councils.minutes.services.minutes import lacks_ward_side, needs_reason
 from councils.models import AgendaItem, Minutes
 from nerima_core.common.explicit_answers import question
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.files.kinds import MEGABYTE
-from nerima_core.web.forms import RowForm, area, text_box
+from nerima_core.web.forms import OptimisticLockForm, textarea_field, textarea_widget
 
 SPEAKERS = ["委員", "会長", "副会長"]
 _NOWHERE = "nowhere"
 _ELSEWHERE = "elsewhere"
 
 
-class AddUtteranceForm(RowForm):
+class AddUtteranceForm(OptimisticLockForm):
     """発言の追加: by whom, what, about which item."""
 
     lock = None  # type: ignore[assignment]
@@ -32,7 +32,7 @@ class AddUtteranceForm(RowForm):
         widget=forms.TextInput(attrs={"list": "speakers", "autocomplete": "off"}),
         help_text=localize_lazy("委員は「委員」、区側は職名を入力します。"),
     )
-    text = forms.CharField(label="発言", widget=area(12), validators=[long_text])
+    text = forms.CharField(label="発言", widget=textarea_widget(12), validators=[long_text])
     item = forms.ModelChoiceField(
         label="議題", queryset=AgendaItem.objects.none(), required=False, empty_label="議題なし"
     )
@@ -55,7 +55,7 @@ class SettleMinutesForm(SpeakerFieldsForm):
             choices = [(_NOWHERE, "他の箇所に入っていない"), (_ELSEWHERE, "他の箇所に入っている")]
             self.fields["closed_speech"] = question("非公開の議題の発言", choices, help_text=warning)
         if lacks_ward_side(minutes):
-            self.fields["titles"] = text_box(
+            self.fields["titles"] = textarea_field(
                 localize_lazy("区側の出席者"), rows=2, required=False, help_text="職名を「、」で区切ります。"
             )
             if not minutes.imported_from_id:
@@ -63,7 +63,7 @@ class SettleMinutesForm(SpeakerFieldsForm):
                 if not self.offered:
                     del self.fields["attending"]
         if needs_reason(minutes) or "reason" in self.data:  # what was typed stays if the marks have gone meanwhile
-            self.fields["reason"] = text_box("このまま確定する理由", required=False)
+            self.fields["reason"] = textarea_field("このまま確定する理由", required=False)
             self.needed |= {"reason"}
 
     def clean(self) -> dict[str, Any]:
@@ -83,13 +83,13 @@ class SettleMinutesForm(SpeakerFieldsForm):
         }
 
 
-class ReturnMinutesForm(WardForm):
+class ReturnMinutesForm(ProjectForm):
     """差戻しの理由."""
 
-    reason = forms.CharField(label="差戻しの理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="差戻しの理由", widget=textarea_widget(3), validators=[reason_text])
 
 
-class MinutesFileForm(WardForm):
+class MinutesFileForm(ProjectForm):
     """取り込む会議要録."""
 
     file = forms.FileField(

@@ -1,10 +1,10 @@
 """The public note of a correction of minutes."""
 
-from nerima_core.web.forms import ReasonForm, StepForm, text_box
+from nerima_core.web.forms import ReasonForm, StepForm, textarea_field
 
 
 class NoteForm(StepForm):
-    note = text_box(
+    note = textarea_field(
         "訂正の説明", help_text="訂正日とともに、公表ページとPDFに掲載します。個人が分かる内容は入力しないでください。"
     )
 

@@ -10,12 +10,12 @@ from django.core.paginator import Paginator
 from django.http import QueryDict
 
 from councils.minutes.absentees import absentees
-from councils.minutes.arrangement import OPENING, Section, agenda_lines, arranged, sections_of, words_of
+from councils.minutes.attendee_suggestions import titles_in
 from councils.minutes.changes import following_headings
 from councils.minutes.drafting import explanation_of
+from councils.minutes.forms.attending_officials import SpeakerFieldsForm
 from councils.minutes.forms.minutes import SPEAKERS
-from councils.minutes.forms.ward_side import SpeakerFieldsForm
-from councils.minutes.offers import titles_in
+from councils.minutes.ordering import OPENING, Section, agenda_lines, arranged, sections_of, words_of
 from councils.minutes.services.minutes import HEADINGS
 from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
 from councils.minutes.transcript import MAX_TRANSCRIPT, Transcript, read_transcript
@@ -23,7 +23,7 @@ from councils.models import Minutes, Office, Utterance
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text, text_up_to
 from nerima_core.history.errors import DomainError
-from nerima_core.web.forms import area, text_box
+from nerima_core.web.forms import textarea_field, textarea_widget
 
 PER_PAGE = 500  # six fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
 _PARTS = ("speaker", "text", "item", "remark")
@@ -34,7 +34,7 @@ _DIVIDE = (
 
 
 @dataclass(frozen=True)
-class Row:
+class UtteranceRow:
     """One utterance with its fields; `items`: the options of its select."""
 
     number: int
@@ -47,7 +47,7 @@ class Row:
 class MinutesEditorForm(SpeakerFieldsForm):
     """Each row carries a digest of what it showed, so that only what this user changed is written or can conflict."""
 
-    transcript = text_box(
+    transcript = textarea_field(
         "反訳の全文",
         rows=6,
         required=False,
@@ -80,7 +80,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
             if section.key:
                 label = f"発言の追加：{section.title}"
                 validators = [text_up_to(MAX_TRANSCRIPT)]
-                self.fields[f"said-{section.key}"] = text_box(label, required=False, validators=validators)
+                self.fields[f"said-{section.key}"] = textarea_field(label, required=False, validators=validators)
         for number, row in enumerate(self.utterances, self.page.start_index()):
             self._add_row(number, row)
 
@@ -89,7 +89,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
         self.fields |= forms.fields_for_model(
             Minutes,
             HEADINGS,
-            widgets={"members": area(2), "ward_side": area(1)},
+            widgets={"members": textarea_widget(2), "ward_side": textarea_widget(1)},
             labels={"ward_side": localize_lazy("区側の出席者")},
         )
         self._show("shown", {name: getattr(minutes, name) for name in HEADINGS})
@@ -105,7 +105,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
         choices = [("", "議題なし"), *((pk, item.title) for pk, item in self.items.items())]
         fields = {
             "speaker": forms.CharField(label=f"発言者{number}", max_length=60),
-            "text": text_box(f"発言{number}", validators=[long_text]),
+            "text": textarea_field(f"発言{number}", validators=[long_text]),
             "item": forms.TypedChoiceField(label=f"議題{number}", choices=choices, required=False, coerce=int),
             "remark": forms.CharField(label=f"注記{number}", required=False, max_length=300),
             "remove": forms.BooleanField(label=f"削除{number}", required=False),
@@ -170,11 +170,11 @@ class MinutesEditorForm(SpeakerFieldsForm):
             )
         return found
 
-    def _row(self, number: int, row: Utterance) -> Row:
+    def _row(self, number: int, row: Utterance) -> UtteranceRow:
         fields = {name: self[f"{name}-{row.pk}"] for name in (*_PARTS, "remove", "shown")}
         chosen = str(fields["item"].value())
         options = [(pk, title, str(pk) == chosen) for pk, title in fields["item"].field.choices]  # type: ignore[attr-defined]
-        return Row(number, row, fields, options, any(title in self.absent for title in titles_in(row.speaker)))
+        return UtteranceRow(number, row, fields, options, any(title in self.absent for title in titles_in(row.speaker)))
 
     def clean_observers(self) -> str:
         """Give a newly typed number its unit, as the closing form's count gets it."""

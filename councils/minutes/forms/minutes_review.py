@@ -6,14 +6,14 @@ from typing import Any
 
 from django import forms
 
-from councils.minutes.importing.plans import Plan
+from councils.minutes.importing.datatypes import Severity
+from councils.minutes.importing.line_roles import Answers, LineRole, Value
+from councils.minutes.importing.preview import Plan
 from councils.minutes.importing.review import alike, values_of
-from councils.minutes.importing.roles import Answers, Role, Value
-from councils.minutes.importing.shapes import Weight
 from councils.models import Body
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.wareki import format_date
-from nerima_core.web.forms import area
+from nerima_core.web.forms import textarea_widget
 
 _OF_A_LINE = re.compile(r"(role|text)-([0-9]{1,6})")
 _AREAS = {Value.TITLE: 2, Value.DATE: 2, Value.ATTENDEES: 4, Value.ABSENT: 2, Value.OFFICIALS: 2}
@@ -24,7 +24,7 @@ def _line_number(label: str) -> forms.IntegerField:
     return forms.IntegerField(label=label, required=False, widget=forms.TextInput(attrs={"inputmode": "numeric"}))
 
 
-class ReviewForm(WardForm):
+class ReviewForm(ProjectForm):
     """Whatever is sent and differs from `plan` is an answer; a field that is not sent changes nothing.
 
     `original`: the plan without typed values. `then` is the button: "accept:KEY" or "ROLE:KEY" answers a question and
@@ -35,7 +35,7 @@ class ReviewForm(WardForm):
     then = forms.CharField(required=False, max_length=60)
     first = _line_number("範囲の最初の行")
     last = _line_number("範囲の最後の行")
-    role = forms.ChoiceField(label="範囲の扱い", required=False, choices=[("", "扱いを選択"), *Role.choices])
+    role = forms.ChoiceField(label="範囲の扱い", required=False, choices=[("", "扱いを選択"), *LineRole.choices])
 
     optional_notes = dict.fromkeys(["first", "role"], "扱いを変更するときは必須")
 
@@ -50,11 +50,14 @@ class ReviewForm(WardForm):
         self.edited = next((number for kind, number in sent if kind == "text"), edited)
         if self.edited in self.lines:
             self.fields[f"text-{self.edited}"] = forms.CharField(
-                label=f"{self.edited}行目の内容", required=False, widget=area(3), initial=self.lines[self.edited].text
+                label=f"{self.edited}行目の内容",
+                required=False,
+                widget=textarea_widget(3),
+                initial=self.lines[self.edited].text,
             )
         self.sent = [number for kind, number in sent if kind == "role" and number in self.lines]
         for number in self.sent:
-            self.fields[f"role-{number}"] = forms.ChoiceField(label=f"{number}行目の扱い", choices=Role)
+            self.fields[f"role-{number}"] = forms.ChoiceField(label=f"{number}行目の扱い", choices=LineRole)
 
     def _value_field(self, value: Value) -> forms.Field:
         field: forms.Field
@@ -64,7 +67,7 @@ class ReviewForm(WardForm):
         elif value in _NUMBERS:
             field = forms.IntegerField(min_value=1, max_value=9999, widget=forms.TextInput({"inputmode": "numeric"}))
         else:
-            field = forms.CharField(widget=area(_AREAS[value]) if value in _AREAS else None)
+            field = forms.CharField(widget=textarea_widget(_AREAS[value]) if value in _AREAS else None)
         field.label, field.required = value.label, False
         return field
 
@@ -103,10 +106,10 @@ class ReviewForm(WardForm):
     def answers(self) -> Answers:
         """The plan's answers, and those of this page."""
         answers, given = deepcopy(self.plan.answers), self.cleaned_data
-        roles = {number: Role(given[f"role-{number}"]) for number in self.sent}
+        roles = {number: LineRole(given[f"role-{number}"]) for number in self.sent}
         answers.roles |= {number: role for number, role in roles.items() if role != self.lines[number].role}
         if given["role"]:
-            answers.roles |= dict.fromkeys(self._range(), Role(given["role"]))
+            answers.roles |= dict.fromkeys(self._range(), LineRole(given["role"]))
         for value in (value for value in Value if value in self.data):
             typed = str(given[value] or "").replace(
                 "\n", "、" if value in (Value.ATTENDEES, Value.ABSENT, Value.OFFICIALS) else " "
@@ -123,9 +126,9 @@ class ReviewForm(WardForm):
         """For the question of that key and its like."""
         for group in alike(self.plan.questions()):
             if group.first.key == key and how == "accept":
-                answers.accepted |= {doubt.key for doubt in group.doubts if doubt.weight != Weight.MISSING}
+                answers.accepted |= {doubt.key for doubt in group.doubts if doubt.weight != Severity.MISSING}
             elif group.first.key == key and how in group.first.others:
-                answers.roles |= {doubt.line: Role(how) for doubt in group.doubts}
+                answers.roles |= {doubt.line: LineRole(how) for doubt in group.doubts}
 
 
 def _correct(corrections: dict[Any, str], key: Any, typed: str, in_file: str) -> None:

@@ -1,5 +1,5 @@
 """The import of minutes (会議要録): lines, their roles, the values that they give, and what is asked about them."""
 
-from councils.minutes.importing.plans import Plan, UnknownBody, plan_of
+from councils.minutes.importing.preview import Plan, UnknownBody, plan_of
 
 __all__ = ["Plan", "UnknownBody", "plan_of"]

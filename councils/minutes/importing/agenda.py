@@ -4,19 +4,19 @@ import re
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
-from councils.minutes.importing.roles import Line, Role
-from councils.minutes.importing.shapes import (
+from councils.minutes.importing.datatypes import (
     BULLET,
     NUMBERING,
     Block,
-    Doubt,
-    Item,
+    ImportIssue,
     Lines,
-    Weight,
+    ParsedAgendaItem,
+    Severity,
     fold,
     is_cut,
     is_prose,
 )
+from councils.minutes.importing.line_roles import LineRole, MinutesLine
 from councils.models import BlockKind
 
 HEADING = "見出しとして読みました。発言には含めません。"
@@ -136,7 +136,7 @@ def fits_list(line: str, last: str, *, is_next_heading: bool) -> bool:
     return bool(_own_block(line) or _ABOUT.search(line)) or ("\t" not in line and (is_first or is_plain_list))
 
 
-def item_named(line: str, items: list[Item], *, exactly: bool = False) -> Item | None:
+def item_named(line: str, items: list[ParsedAgendaItem], *, exactly: bool = False) -> ParsedAgendaItem | None:
     """The item whose title the line repeats; under the item's number also shortened, or not at all."""
     if not items or len(line) > 400 or is_prose(line):
         return None
@@ -176,9 +176,9 @@ def block_of(line: str) -> Block | None:
     return Block(BlockKind(found.lastgroup) if found.lastgroup else BlockKind.OTHER, words)
 
 
-def read_item(number: int, text: str) -> Item:
+def read_item(number: int, text: str) -> ParsedAgendaItem:
     """An item from its whole text after the marker: 【諮問第８号】 title （課） ―――― 資料１."""
-    item = Item(number, 0)
+    item = ParsedAgendaItem(number, 0)
     if papers := _PAPERS.search(text):
         item.papers, text = _numbers(papers["list"]), text[: papers.start()]
         if presenter := _ANY_PRESENTER.search(text):
@@ -193,15 +193,17 @@ def read_item(number: int, text: str) -> Item:
     return item
 
 
-def read_agenda(lines: list[Line], doubts: list[Doubt]) -> tuple[list[Block], dict[int, Item | None]]:
+def read_agenda(
+    lines: list[MinutesLine], doubts: list[ImportIssue]
+) -> tuple[list[Block], dict[int, ParsedAgendaItem | None]]:
     """The blocks that have items, and the item that each line names; None for the heading of a block.
 
     An item stands where it is named first, in a list or above what was said of it.
     """
     blocks: list[Block] = []
-    titles: dict[int, Item | None] = {}
+    titles: dict[int, ParsedAgendaItem | None] = {}
     headed = []
-    listed = [(line.number, line.value) for line in lines if line.role == Role.HANDOUT]
+    listed = [(line.number, line.value) for line in lines if line.role == LineRole.HANDOUT]
     by_number = {line.number: line for line in lines}
     for run in _runs(lines):
         earlier = [item for block in blocks for item in block.items]
@@ -220,31 +222,31 @@ def read_agenda(lines: list[Line], doubts: list[Doubt]) -> tuple[list[Block], di
                 _place(item, text, blocks, doubts)
                 titles[number], by_number[number].stored = item, f"{blocks[-1].heading}：{item.title}"
             else:
-                doubts.append(Doubt(number, text, "議題の件名がありません。取り込みません。", Weight.OPEN))
+                doubts.append(ImportIssue(number, text, "議題の件名がありません。取り込みません。", Severity.OPEN))
     blocks = [block for block in blocks if block.items]
     for number, text, block in headed:
         if block.heading not in ("議事", "議題", *(one.heading for one in blocks)):
-            doubts.append(Doubt(number, text, "議題のない区分です。取り込みません。"))
+            doubts.append(ImportIssue(number, text, "議題のない区分です。取り込みません。"))
     _add_handouts(listed, [item for block in blocks for item in block.items], doubts)
     return blocks, titles
 
 
-def _runs(lines: list[Line]) -> list[Lines]:
+def _runs(lines: list[MinutesLine]) -> list[Lines]:
     """The lines of items that stand together."""
     runs: list[Lines] = [[]]
     for line in lines:
-        if line.role == Role.ITEM:
+        if line.role == LineRole.ITEM:
             runs[-1].append((line.number, line.value))
-        elif runs[-1] and line.role != Role.LEFT_OUT:
+        elif runs[-1] and line.role != LineRole.LEFT_OUT:
             runs.append([])
     return [run for run in runs if run]
 
 
-def _add_repeated(item: Item, again: Item, text: str, doubts: list[Doubt]) -> None:
+def _add_repeated(item: ParsedAgendaItem, again: ParsedAgendaItem, text: str, doubts: list[ImportIssue]) -> None:
     item.presenter, item.papers = item.presenter or again.presenter, item.papers or again.papers
     if _key(again.title) not in ("", _key(item.title), f"諮問第{item.consultation}号"):
         question = f"件名が異なりますが、議題「{item.title}」の見出しとして読みました。"
-        doubts.append(Doubt(again.line, text, question, Weight.OPEN))
+        doubts.append(ImportIssue(again.line, text, question, Severity.OPEN))
 
 
 def _own_block(text: str) -> Block | None:
@@ -288,13 +290,13 @@ def is_tail(line: str) -> bool:
     return not rest or bool(_PRESENTER.fullmatch(rest) or _ANY_PRESENTER.fullmatch(_PAPERS.sub("", line)))
 
 
-def _place(item: Item, text: str, blocks: list[Block], doubts: list[Doubt]) -> None:
+def _place(item: ParsedAgendaItem, text: str, blocks: list[Block], doubts: list[ImportIssue]) -> None:
     """In the current block, unless the item says itself that it is a 諮問 or a 報告."""
     is_report = _REPORT.match(text) or re.search(r"^報告第|[（(]報告[）)]$", item.title)
     kind = BlockKind.CONSULTATION if item.consultation else BlockKind.REPORT if is_report else None
     if kind and (not blocks or blocks[-1].kind != kind):
         if blocks and blocks[-1].kind == BlockKind.REPORT and item.consultation:
-            doubts.append(Doubt(item.line, text, "諮問番号があるため、諮問として読みました。"))
+            doubts.append(ImportIssue(item.line, text, "諮問番号があるため、諮問として読みました。"))
         blocks.append(Block(kind, kind.label, is_implied=True))
     elif not blocks or (not kind and blocks[-1].is_implied):
         blocks.append(Block(BlockKind.OTHER, "議事"))
@@ -315,7 +317,7 @@ def _numbers(words: str) -> list[tuple[int, int]]:
     return papers
 
 
-def _add_handouts(lines: Lines, items: list[Item], doubts: list[Doubt]) -> None:
+def _add_handouts(lines: Lines, items: list[ParsedAgendaItem], doubts: list[ImportIssue]) -> None:
     """A listed paper goes to the one item with its title."""
     for number, line in sorted(lines):
         found = _HANDOUT.fullmatch(without_marker(line))
@@ -323,4 +325,4 @@ def _add_handouts(lines: Lines, items: list[Item], doubts: list[Doubt]) -> None:
         if found and len(named) == 1:
             named[0].papers += [paper for paper in _numbers(found[1]) if paper not in named[0].papers]
         else:
-            doubts.append(Doubt(number, line, "どの議題の資料か分かりません。取り込みません。"))
+            doubts.append(ImportIssue(number, line, "どの議題の資料か分かりません。取り込みません。"))

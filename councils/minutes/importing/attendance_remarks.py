@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from councils.minutes.importing.shapes import Doubt, Name, Weight, fold
+from councils.minutes.importing.datatypes import ImportIssue, Name, Severity, fold
 from councils.minutes.importing.speakers import MEMBER_ROLES
 
 _ROLE = rf"(?:{MEMBER_ROLES})(?!会)"
@@ -51,7 +51,7 @@ def is_marked_absent(part: str) -> bool:
     return "欠" in part and bool(_OWN_ABSENCE.search(part[:_LONGEST]))
 
 
-def remark_doubts(remarks: Sequence[tuple[int, str]], listed: Sequence[Name]) -> Iterator[Doubt]:
+def remark_doubts(remarks: Sequence[tuple[int, str]], listed: Sequence[Name]) -> Iterator[ImportIssue]:
     """Yield a note for each (line, remark) that was not used, or a question if it may change who attended."""
     for line, remark in remarks:
         words = fold(remark)[:_LONGEST]
@@ -59,6 +59,6 @@ def remark_doubts(remarks: Sequence[tuple[int, str]], listed: Sequence[Name]) ->
         is_unlisted = about and not any(name.surname in about["name"] for name in listed)
         if is_unlisted or (re.search("欠席|不参加", words) and not _NO_WHOLE_ABSENCE.search(words)):
             question = "括弧内の出欠を読み取れません。必要であれば、出席委員と欠席委員を修正してください。"
-            yield Doubt(line, remark, question, Weight.RISKY)
+            yield ImportIssue(line, remark, question, Severity.RISKY)
         else:
-            yield Doubt(line, remark, "括弧内の記載は、氏名と出欠には反映しません。")
+            yield ImportIssue(line, remark, "括弧内の記載は、氏名と出欠には反映しません。")

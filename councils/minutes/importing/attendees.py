@@ -6,8 +6,8 @@ from dataclasses import dataclass, field, replace
 
 from councils.members.naming import joined_name
 from councils.minutes.importing import attendance_remarks as remarks
-from councils.minutes.importing.roles import PEOPLE, Line, Role
-from councils.minutes.importing.shapes import NUMBERING, PASTED_BULLETS, Doubt, Name, Weight, fold, is_cut
+from councils.minutes.importing.datatypes import NUMBERING, PASTED_BULLETS, ImportIssue, Name, Severity, fold, is_cut
+from councils.minutes.importing.line_roles import PEOPLE, LineRole, MinutesLine
 from councils.minutes.importing.speakers import MEMBER_ROLES, OFFICIAL
 
 _GROUPS = {
@@ -77,7 +77,7 @@ def is_row(cells: list[str]) -> bool:
     return bool(_ROLES.fullmatch(fold(cells[0]))) or fold(cells[-1]) in (*_FLAGS, "出欠")
 
 
-def fits(text: str, group: Role, last: str) -> bool:
+def fits(text: str, group: LineRole, last: str) -> bool:
     """Whether the line goes on with a list of people whose last line is `last`."""
     if "について" in text:
         return False
@@ -100,33 +100,35 @@ def fits(text: str, group: Role, last: str) -> bool:
         return True
     # A name by itself: a list has them one below the other, or writes each with a blank in it.
     is_alike = bool(_SEPARATOR.search(text)) == bool(_SEPARATOR.search(last)) and not _ROLES.search(last)
-    is_title = group == Role.OFFICIALS and OFFICIAL.fullmatch(text)
+    is_title = group == LineRole.OFFICIALS and OFFICIAL.fullmatch(text)
     return bool(is_title or "、" in text or re.fullmatch(r"\w{1,4}(?:\s+\w{1,4})+\W*.*", text)) or (
-        is_alike and group != Role.OFFICIALS and len(text) <= 8
+        is_alike and group != LineRole.OFFICIALS and len(text) <= 8
     )
 
 
-def groups_of(text: str, group: Role, *, is_chosen: bool) -> tuple[Role, Role]:
+def groups_of(text: str, group: LineRole, *, is_chosen: bool) -> tuple[LineRole, LineRole]:
     """The group that a line under `group` begins with, and the one that it ends with."""
     found = [one for one, _ in _stretches(text, group, is_chosen=is_chosen)]
     is_aside = len(found) > 1 and re.search(r"[（(]欠席\w*[：:][^（(]*[）)]$", text)  # it ends with its bracket
     return found[0], found[-2 if is_aside else -1]
 
 
-def read_attendees(lines: list[Line], doubts: list[Doubt], typed: Mapping[str, str] | None = None) -> Attendees:
+def read_attendees(
+    lines: list[MinutesLine], doubts: list[ImportIssue], typed: Mapping[str, str] | None = None
+) -> Attendees:
     """Reads the lines of `PEOPLE`. `typed` replaces whole groups, and takes a member out of the other one."""
-    own: list[Doubt] = []
+    own: list[ImportIssue] = []
     found = _read(list(_groups(lines, own)), own)
     texts = {group: text for group in PEOPLE if (text := (typed or {}).get(group)) is not None}
-    if Role.OFFICIALS in texts:
-        found.officials = [part.strip() for part in re.split("[、\n]", texts.pop(Role.OFFICIALS)) if part.strip()]
+    if LineRole.OFFICIALS in texts:
+        found.officials = [part.strip() for part in re.split("[、\n]", texts.pop(LineRole.OFFICIALS)) if part.strip()]
     if not texts:
         doubts += own
         return found
     given = _read([(0, group, line) for group, text in texts.items() for line in text.splitlines()], doubts)
     for group, names, read in (
-        (Role.ATTENDEES, given.members, found.members),
-        (Role.ABSENT, given.absent, found.absent),
+        (LineRole.ATTENDEES, given.members, found.members),
+        (LineRole.ABSENT, given.absent, found.absent),
     ):
         if group not in texts:
             names += [name for name in read if name not in (*given.members, *given.absent)]
@@ -134,9 +136,9 @@ def read_attendees(lines: list[Line], doubts: list[Doubt], typed: Mapping[str, s
     return Attendees(given.members, given.absent, found.officials + given.officials, printed)
 
 
-def _read(stretches: list[tuple[int, Role, str]], doubts: list[Doubt]) -> Attendees:
+def _read(stretches: list[tuple[int, LineRole, str]], doubts: list[ImportIssue]) -> Attendees:
     found = Attendees()
-    printed: dict[Role, list[str]] = {group: [] for group in PEOPLE}
+    printed: dict[LineRole, list[str]] = {group: [] for group in PEOPLE}
     unused: list[tuple[int, str]] = []
     remarked: list[Name] = []
     for number, group, whole in stretches:
@@ -144,26 +146,28 @@ def _read(stretches: list[tuple[int, Role, str]], doubts: list[Doubt]) -> Attend
         text, absences = remarks.split_absences(whole)
         remarked += [name for part in _parts("、".join(absences)) for name in _names(part, number, doubts)]
         for part in _parts(text):
-            if group == Role.OFFICIALS:
+            if group == LineRole.OFFICIALS:
                 found.officials += _titles(part)
             elif fold(part) in _FLAGS:
                 if fold(part) in _ABSENCES and found.members:
                     found.absent.append(found.members.pop())
             elif _is_official(part):
                 found.officials += _titles(part)
-                doubts.append(Doubt(number, part, "委員ではなく、職員の職名として読みました。"))
+                doubts.append(ImportIssue(number, part, "委員ではなく、職員の職名として読みました。"))
             else:
-                is_absent = group == Role.ABSENT or remarks.is_marked_absent(part)
+                is_absent = group == LineRole.ABSENT or remarks.is_marked_absent(part)
                 _add(found, _names(part, number, doubts), is_absent, number, doubts)
                 unused += [(number, note) for note in _NOTE.findall(part) if _is_remark(note)]
     found.members = [name for name in found.members if name not in remarked]
     found.absent = list(dict.fromkeys([*found.absent, *remarked]))
     doubts += remarks.remark_doubts(unused, [*found.members, *found.absent])
-    found.printed = _printed(printed[Role.ATTENDEES], printed[Role.ABSENT])
-    counts = [int(count) for text in printed[Role.ATTENDEES] for count in _COUNT.findall(text)]
+    found.printed = _printed(printed[LineRole.ATTENDEES], printed[LineRole.ABSENT])
+    counts = [int(count) for text in printed[LineRole.ATTENDEES] for count in _COUNT.findall(text)]
     if counts and found.members and not {len(found.members), len(found.members) + len(found.officials)} & {*counts}:
         question = f"記載された人数と、読み取れた委員の数（{len(found.members)}名）が合いません。"
-        doubts.append(Doubt(stretches[0][0], found.printed, question, Weight.RISKY, column=Role.ATTENDEES.label))
+        doubts.append(
+            ImportIssue(stretches[0][0], found.printed, question, Severity.RISKY, column=LineRole.ATTENDEES.label)
+        )
     return found
 
 
@@ -183,18 +187,18 @@ def _printed(members: list[str], absent: list[str]) -> str:
     return "、".join(members) + (f"\u3000欠席：{'、'.join(absent)}" if absent else "")
 
 
-def _groups(lines: list[Line], doubts: list[Doubt]) -> Iterator[tuple[int, Role, str]]:
+def _groups(lines: list[MinutesLine], doubts: list[ImportIssue]) -> Iterator[tuple[int, LineRole, str]]:
     """Each stretch of text with its group; lines of a page are joined first, but never across a heading."""
-    joined: list[Line] = []
+    joined: list[MinutesLine] = []
     goes_on = False
     for line in lines:
         if line.role not in PEOPLE:
-            goes_on = goes_on and line.role == Role.LEFT_OUT  # a page's number
+            goes_on = goes_on and line.role == LineRole.LEFT_OUT  # a page's number
             continue
         is_rest = goes_on and line.value == line.text and not line.is_chosen and not has_label(line.value)
-        if is_rest and line.role != Role.OFFICIALS and _parts_two_names(joined[-1].value, line.value):
+        if is_rest and line.role != LineRole.OFFICIALS and _parts_two_names(joined[-1].value, line.value):
             question = "上の行の最後の氏名とは、別の委員として読みました。続きであれば、氏名を修正してください。"
-            doubts.append(Doubt(line.number, line.text, question, Weight.RISKY, column=line.role.label))
+            doubts.append(ImportIssue(line.number, line.text, question, Severity.RISKY, column=line.role.label))
             is_rest = False
         if is_rest:
             joined[-1] = replace(joined[-1], value=joined[-1].value + line.value)
@@ -219,15 +223,15 @@ def _bare(part: str) -> str:
     return _ROLES.sub("", fold(_NOTE.sub("", part)))
 
 
-def _stretches(line: str, group: Role, *, is_chosen: bool) -> Iterator[tuple[Role, str]]:
+def _stretches(line: str, group: LineRole, *, is_chosen: bool) -> Iterator[tuple[LineRole, str]]:
     """A label within the line begins another group. That at its beginning does not overrule the clerk."""
     for at, text in enumerate(_WITHIN.split(_ABSENCE_MARK.sub("（欠席）", line))):
         rest = text.strip()
-        is_headed = has_label(rest) or group == Role.OFFICIALS or "、" in rest
+        is_headed = has_label(rest) or group == LineRole.OFFICIALS or "、" in rest
         while label := _FIRST.match(rest):
             # 委員 under 欠席者 is a member's role, not the start of those present.
-            is_role = group == Role.ABSENT and fold(label["attendees"] or "") == "委員"
-            group = group if is_role or (is_chosen and not at) else Role(str(label.lastgroup))
+            is_role = group == LineRole.ABSENT and fold(label["attendees"] or "") == "委員"
+            group = group if is_role or (is_chosen and not at) else LineRole(str(label.lastgroup))
             rest = rest[label.end() :].strip()
         rest = _COUNT_AND_NAMES.sub(r"\1、\2", rest)
         if is_headed and (note := _NOTE.fullmatch(rest)) and not remarks.split_absences(rest)[1]:
@@ -247,15 +251,15 @@ def _titles(part: str) -> list[str]:
     return words if all(OFFICIAL.fullmatch(word) and not word.endswith(("部", "課")) for word in words) else [part]
 
 
-def _add(found: Attendees, names: list[Name], is_absent: bool, number: int, doubts: list[Doubt]) -> None:
+def _add(found: Attendees, names: list[Name], is_absent: bool, number: int, doubts: list[ImportIssue]) -> None:
     for name in names:
         if name in found.members or name in found.absent:
-            doubts.append(Doubt(number, str(name), "同じ氏名が二度あります。一人として読みました。"))
+            doubts.append(ImportIssue(number, str(name), "同じ氏名が二度あります。一人として読みました。"))
         else:
             (found.absent if is_absent else found.members).append(name)
 
 
-def _names(part: str, number: int, doubts: list[Doubt]) -> list[Name]:
+def _names(part: str, number: int, doubts: list[ImportIssue]) -> list[Name]:
     """「山田会長」, 「会長 山田 太郎」, 「中村（三）委員」, or several with blanks between them."""
     text = _SPACED_ROLE.sub(lambda found: "".join(found[0].split()), part)
     text = _NOTE.sub(lambda note: note[0] if _is_distinction(note[1]) else " ", text)
@@ -271,7 +275,9 @@ def _names(part: str, number: int, doubts: list[Doubt]) -> list[Name]:
             else:  # an affiliation in a cell of its own hides no name
                 is_sure = _AFFILIATION.search(written) and len(written.split()) == 1
                 doubts.append(
-                    Doubt(number, written, "委員の名として読めません。", Weight.NOTE if is_sure else Weight.OPEN)
+                    ImportIssue(
+                        number, written, "委員の名として読めません。", Severity.NOTE if is_sure else Severity.OPEN
+                    )
                 )
     return names
 

@@ -3,44 +3,44 @@
 import re
 from typing import NamedTuple
 
-from councils.minutes.importing.roles import Role
-from councils.minutes.importing.shapes import NUMBERING, fold, in_figures
+from councils.minutes.importing.datatypes import NUMBERING, fold, in_figures
+from councils.minutes.importing.line_roles import LineRole
 from nerima_core.common.values.dates import TIME
 
 _AND = "(?:および|及び|並びに|ならびに|と|・|、)"
 _HANDOUTS = "(?:配[布付]|会議|当日|提出|事前)*資料(?:一覧|の?名称?|等)?"
 _RECORD = "(?:内容|経過|概要|要旨|要点|記録|結果)"
 _WORDS = {
-    Role.TITLE: "(?:会議|審議会等?|附属機関等?)の?名称?|名称|開催回数?|回次",
-    Role.DATE: "(?:会議の?)?(?:開催の?)?(?:日時|年月日|期日|時間|時刻|日程)(?:・(?:場所|会場))?|開催日|とき",
-    Role.PLACE: "(?:会議の?)?(?:開催の?)?(?:場所|会場)|ところ",
-    Role.ATTENDEES: (
+    LineRole.TITLE: "(?:会議|審議会等?|附属機関等?)の?名称?|名称|開催回数?|回次",
+    LineRole.DATE: "(?:会議の?)?(?:開催の?)?(?:日時|年月日|期日|時間|時刻|日程)(?:・(?:場所|会場))?|開催日|とき",
+    LineRole.PLACE: "(?:会議の?)?(?:開催の?)?(?:場所|会場)|ところ",
+    LineRole.ATTENDEES: (
         f"(?:会議の?)?出席者(?:の?氏名|名簿|等|一覧|{_AND}欠席者の?(?:氏名)?)?|(?:会議に)?出席(?:した)?委員(?:の?氏名|名|等)?"
         f"|出席(?:者|委員)?{_AND}欠席(?:者|委員)(?:の?氏名)?"
         "|(?:委員の?)?(?:出欠席?(?:状況|者)?|出席状況)|参加者|出席|委員名簿"
     ),
-    Role.ABSENT: "欠席(?:した)?委員(?:の?氏名|名)?|欠席者(?:の?氏名)?|欠席",
-    Role.OFFICIALS: (
+    LineRole.ABSENT: "欠席(?:した)?委員(?:の?氏名|名)?|欠席者(?:の?氏名)?|欠席",
+    LineRole.OFFICIALS: (
         "(?:事務局(?:職員|出席者|等)?|説明[員者]|(?:出席(?:した)?|関係)(?:事務局)?職員"
         "|(?:説明|職務)の(?:ため|為)に?(?:会議に)?出席(?:した|を求めた)(?:者|(?:事務局)?職員))(?:の?職?・?氏名)?"
         "|[区市町村都道府県]側?出席者|[区市町村都道府県]側"
     ),
-    Role.OBSERVERS: "傍聴[人者]?(?:等)?(?:の?(?:人?数|有無))?",
-    Role.OPENNESS: (
+    LineRole.OBSERVERS: "傍聴[人者]?(?:等)?(?:の?(?:人?数|有無))?",
+    LineRole.OPENNESS: (
         "(?:会議の)?公開(?:(?:・|又は|または|、|/|／)?非公開)?の?(?:別|区分|可否|有無|状況)?|非公開(?:の場合|とした)?は?そ?の?理由"
         "|傍聴の可否"
     ),
-    Role.UTTERANCE: (
+    LineRole.UTTERANCE: (
         f"発言者(?:等|名)?(?:発言)?(?:内容|要旨)?|(?:発言|議事|審議|協議|会議)等?(?:[（(]\\w+[）)])?の?{_RECORD}(?:{_AND}{_RECORD})?等?"
         f"|{_RECORD}|議事録|会議録|決定事項|結論|説明(?:内容|要旨|概要)?|委員からの意見|質疑応答|質疑(?:の?内容|等)"
         f"|(?:主な|委員からの)?(?:意見|発言|質疑)(?:{_AND}(?:意見|質疑(?:応答)?|質問|回答))+等?|主な(?:意見|発言|質疑)等?"
     ),
-    Role.ITEM: (
+    LineRole.ITEM: (
         f"(?:議事|議題|次第){_AND}{_HANDOUTS}|(?:会議|議事)?の?次第|議事(?:日程|項目)?|(?:会議の)?議題等?|(?:審議)?案件名?"
         "|会議事項|会議に付した(?:事件|案件|議題|事項)"
     ),
-    Role.HANDOUT: _HANDOUTS,
-    Role.LEFT_OUT: (
+    LineRole.HANDOUT: _HANDOUTS,
+    LineRole.LEFT_OUT: (
         "(?:会議の?)?(?:主管|所管|担当|庶務担当)(?:課|部署|部課|部局)名?等?|事務局[（(]担当課[）)]|お?問い?合わ?せ先?|連絡先"
         "|電話(?:番号)?|(?:会議録|議事録)?の?(?:作成者|作成日|作成方法|記録者|署名(?:委員|人|者)?)|傍聴定員"
     ),
@@ -65,7 +65,7 @@ _DATED = re.compile(rf"{_YEAR}\d+月\d+日(?:\(.\))?(?:開催)?")
 class Heading(NamedTuple):
     """The role of what stands under a heading, the heading's words, and the rest of its line."""
 
-    role: Role
+    role: LineRole
     words: str
     rest: str
 
@@ -94,13 +94,13 @@ def heading_of(line: str) -> Heading | None:
         found = _HEADING.fullmatch("".join(line[start:end].split()))
         if found is None or line[end - 1].isspace():
             continue
-        role, after = Role(str(found.lastgroup)), _AFTER.match(line, end)
-        if after or (role in (Role.DATE, Role.OBSERVERS, *_COUNTED) and _VALUE.match(line, end)):
+        role, after = LineRole(str(found.lastgroup)), _AFTER.match(line, end)
+        if after or (role in (LineRole.DATE, LineRole.OBSERVERS, *_COUNTED) and _VALUE.match(line, end)):
             return Heading(role, found[0], line[after.end() if after else end :])
     return None
 
 
-_COUNTED = (Role.ATTENDEES, Role.ABSENT)
+_COUNTED = (LineRole.ATTENDEES, LineRole.ABSENT)
 
 
 def ceremony_of(line: str) -> re.Match[str] | None:

@@ -3,7 +3,7 @@
 import re
 
 from councils.minutes.importing.agenda import item_named, marker_of
-from councils.minutes.importing.shapes import Doubt, Item, Lines, PaperText, Weight, fold, is_cut
+from councils.minutes.importing.datatypes import ImportIssue, Lines, PaperText, ParsedAgendaItem, Severity, fold, is_cut
 
 _DATE_LINE = re.compile(r"(?:(?:平成|令和)(?:\d+|元)|\d{4})年\d+月\d+日")
 _STAMP = re.compile(r"[【(\[]?資料(\d+)(?:[-‐−ー](\d+))?[】)\]]?")
@@ -18,7 +18,7 @@ def is_closing(line: str) -> bool:
     return bool(_CLOSING.fullmatch(fold(line)))
 
 
-def first_paper_line(lines: list[str], items: list[Item], *, after: int) -> int:
+def first_paper_line(lines: list[str], items: list[ParsedAgendaItem], *, after: int) -> int:
     """Where the utterances end: at the first date, stamp, paper's title or signature behind the last speaker."""
     titles = {fold(item.title) for item in items if item.papers}
     for at in range(after + 1, len(lines)):
@@ -34,23 +34,23 @@ def first_paper_line(lines: list[str], items: list[Item], *, after: int) -> int:
     return len(lines)
 
 
-def _goes_on(lines: list[str], items: list[Item]) -> bool:
+def _goes_on(lines: list[str], items: list[ParsedAgendaItem]) -> bool:
     titles = {fold(item.title) for item in items}
     if any(fold(line) in titles for line in lines[1 : 3 + _ABOVE]):
         return False
     return "次回" in lines[0] or any(marker_of(line) and item_named(line, items) for line in lines[:200])
 
 
-def read_papers(lines: Lines, items: list[Item], doubts: list[Doubt]) -> list[PaperText]:
+def read_papers(lines: Lines, items: list[ParsedAgendaItem], doubts: list[ImportIssue]) -> list[PaperText]:
     """Date and senders stand above a paper's title, its stamp anywhere."""
     keys = [fold(line) for _, line in lines]
-    titles: dict[int, tuple[int, Item]] = {}  # where a title stands → where the body begins, and the item
+    titles: dict[int, tuple[int, ParsedAgendaItem]] = {}  # where a title stands → where the body begins, and the item
     for item in items:
         found = _title_at(keys, fold(item.title), titles)
         if found is not None:
             titles[found[0]] = (found[1], item)
         elif item.paper:
-            doubts.append(Doubt(item.line, item.title, f"資料{item.paper}の本文は、このファイルにありません。"))
+            doubts.append(ImportIssue(item.line, item.title, f"資料{item.paper}の本文は、このファイルにありません。"))
     starts, floor = [], 0
     for at in sorted(titles):
         dates = [place for place in range(max(floor, at - _ABOVE), at) if _DATE_LINE.fullmatch(keys[place])]
@@ -59,7 +59,7 @@ def read_papers(lines: Lines, items: list[Item], doubts: list[Doubt]) -> list[Pa
         floor = titles[at][0]
     ends = [*(first for first, _ in starts), len(lines)]
     question = "どの議題の資料か分かりません。取り込みません。資料の標題は、議題と同じにしてください。"
-    doubts += [Doubt(number, line, question, Weight.OPEN) for number, line in lines[: ends[0]]]
+    doubts += [ImportIssue(number, line, question, Severity.OPEN) for number, line in lines[: ends[0]]]
     papers = []
     for (first, at), end in zip(starts, ends[1:], strict=True):
         begins, item = titles[at]
@@ -69,7 +69,7 @@ def read_papers(lines: Lines, items: list[Item], doubts: list[Doubt]) -> list[Pa
             for part in (lines[first:at], lines[begins:end])
         )
         doubts += [
-            Doubt(number, line, f"資料{item.paper}の本文の続きとして読みました。", Weight.RISKY)
+            ImportIssue(number, line, f"資料{item.paper}の本文の続きとして読みました。", Severity.RISKY)
             for number, line in lines[begins:end]
             if _STAMP.fullmatch(fold(line)) and line in body
         ]
@@ -77,7 +77,9 @@ def read_papers(lines: Lines, items: list[Item], doubts: list[Doubt]) -> list[Pa
     return papers
 
 
-def _number(item: Item, items: list[Item], keys: list[str], line: int, doubts: list[Doubt]) -> None:
+def _number(
+    item: ParsedAgendaItem, items: list[ParsedAgendaItem], keys: list[str], line: int, doubts: list[ImportIssue]
+) -> None:
     """A text is stored under a 資料番号: where the agenda has none, that of its stamp, else the next free one."""
     if item.papers:
         return
@@ -85,15 +87,15 @@ def _number(item: Item, items: list[Item], keys: list[str], line: int, doubts: l
     stamps = [(int(found[1]), int(found[2] or 0)) for key in keys if (found := _STAMP.fullmatch(key))]
     free = (max((number for number, _ in used), default=0) + 1, 0)
     item.papers = [next((stamp for stamp in stamps if stamp not in used), free)]
-    doubts.append(Doubt(line, item.title, f"議事に資料番号がありません。資料{item.paper}として取り込みます。"))
+    doubts.append(ImportIssue(line, item.title, f"議事に資料番号がありません。資料{item.paper}として取り込みます。"))
 
 
-def _is_stamp_of(key: str, item: Item) -> bool:
+def _is_stamp_of(key: str, item: ParsedAgendaItem) -> bool:
     found = _STAMP.fullmatch(key)
     return found is not None and (int(found[1]), int(found[2] or 0)) in item.papers[:1]
 
 
-def _title_at(keys: list[str], title: str, taken: dict[int, tuple[int, Item]]) -> tuple[int, int] | None:
+def _title_at(keys: list[str], title: str, taken: dict[int, tuple[int, ParsedAgendaItem]]) -> tuple[int, int] | None:
     """Where the title stands (on one line, or two), and the line after it."""
     for at, key in enumerate(keys):
         if at not in taken and title.startswith(key):

@@ -5,9 +5,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from councils.minutes.importing.plans import Plan
-from councils.minutes.importing.roles import Line, Role, Value
-from councils.minutes.importing.shapes import Doubt, Weight
+from councils.minutes.importing.datatypes import ImportIssue, Severity
+from councils.minutes.importing.line_roles import LineRole, MinutesLine, Value
+from councils.minutes.importing.preview import Plan
 
 PER_PAGE = 100
 # Each fate's look and name.
@@ -15,10 +15,10 @@ FATES = {"in": "取込み", "head": "見出し", "out": "除外", "open": "未�
 
 
 @dataclass
-class Row:
+class ReviewLine:
     """A line with its fate. `in_file`: its text before the clerk corrected it; `role`: what its field shows."""
 
-    line: Line
+    line: MinutesLine
     fate: str
     in_file: str
     role: str
@@ -26,7 +26,7 @@ class Row:
     @property
     def options(self) -> list[tuple[str, str, bool]]:
         """For the tag `options`."""
-        return [(role.value, role.label, role == self.role) for role in Role]
+        return [(role.value, role.label, role == self.role) for role in LineRole]
 
     @property
     def stored(self) -> str:
@@ -39,17 +39,17 @@ class Row:
 class Alike:
     """Doubts with one question, which are answered together."""
 
-    doubts: list[Doubt]
+    doubts: list[ImportIssue]
 
     @property
-    def first(self) -> Doubt:
+    def first(self) -> ImportIssue:
         """It stands for all."""
         return self.doubts[0]
 
     @property
     def may_accept(self) -> bool:
         """Whether there is a proposal."""
-        return self.first.weight != Weight.MISSING
+        return self.first.weight != Severity.MISSING
 
     @property
     def value(self) -> str:
@@ -57,7 +57,7 @@ class Alike:
         return next((value.value for value in Value if value.label == self.first.column), "")
 
 
-def alike(doubts: list[Doubt]) -> list[Alike]:
+def alike(doubts: list[ImportIssue]) -> list[Alike]:
     """In the order of the first of each."""
     groups: dict[str, Alike] = {}
     for doubt in doubts:
@@ -88,13 +88,13 @@ class Sheet:
 
     def __init__(self, plan: Plan, number: int, sent: Mapping[str, Any]) -> None:
         lines, asked = plan.text.lines, {doubt.line for doubt in plan.questions()}
-        looks = {Role.HEADING: "head", Role.LEFT_OUT: "out"}
+        looks = {LineRole.HEADING: "head", LineRole.LEFT_OUT: "out"}
         fates = ["open" if line.number in asked else looks.get(line.role, "in") for line in lines]
         at = next((at for at, line in enumerate(lines) if line.number >= number), len(lines) - 1)
         start, counts = at - at % PER_PAGE, Counter(fates)
         corrected = {one: plan.in_file.get(one, "") for one in plan.answers.texts}
         self.rows = [
-            Row(line, fate, corrected.get(line.number, ""), sent.get(f"role-{line.number}", line.role))
+            ReviewLine(line, fate, corrected.get(line.number, ""), sent.get(f"role-{line.number}", line.role))
             for line, fate in zip(lines[start : start + PER_PAGE], fates[start:], strict=False)
         ]
         self.legend = [(fate, name, counts[fate]) for fate, name in FATES.items()]

@@ -3,11 +3,11 @@
 import re
 from typing import NamedTuple
 
-from councils.minutes.importing.shapes import Doubt, Lines, UnreadableFileError, width
+from councils.minutes.importing.datatypes import ImportIssue, Lines, UnreadableFileError, width
 from nerima_core.common.limits import MAX_TEXT
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.decoding import decode
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.common.text import as_seen, without_radicals
+from nerima_core.common.text import strip_invisible, without_radicals
 
 MOST_LINES = 20_000
 _WITH_BLANKS = 5  # times as many, counting the blank ones
@@ -20,16 +20,16 @@ _REFUSED = {
 _CONTROL = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f]")
 
 
-class Source(NamedTuple):
+class MinutesSource(NamedTuple):
     """`doubts`: about what the file holds beside its lines. `indents`: the width of each line's leading blanks."""
 
     lines: Lines
-    doubts: list[Doubt]
+    doubts: list[ImportIssue]
     encoding: str
     indents: dict[int, float]
 
 
-def read_source(content: bytes) -> Source:
+def read_source(content: bytes) -> MinutesSource:
     """Raises UnreadableFileError."""
     if content.startswith(b"PK\x03\x04"):
         from councils.minutes.importing.word import read_word
@@ -50,25 +50,25 @@ def read_source(content: bytes) -> Source:
 
 def split_lines(text: str) -> list[str]:
     """As an editor counts them: a page break starts no new line."""
-    return re.split("[\n\x85]", as_seen(text.replace("\f", " ")))
+    return re.split("[\n\x85]", strip_invisible(text.replace("\f", " ")))
 
 
-def source_of(texts: list[str], doubts: list[Doubt], encoding: str = "") -> Source:
+def source_of(texts: list[str], doubts: list[ImportIssue], encoding: str = "") -> MinutesSource:
     """Numbered from 1, without the blank ones. Raises UnreadableFileError for too many, or one too long."""
     lines = []
     indents = {}
     for number, text in enumerate(texts, 1):
-        line, controls = _CONTROL.subn("", as_seen(text).replace("\x1a", ""))
+        line, controls = _CONTROL.subn("", strip_invisible(text).replace("\x1a", ""))
         if len(line) > MAX_TEXT:
             raise UnreadableFileError(f"{number}行目が{MAX_TEXT:,}文字を超えています。段落を分けてください。")
         if controls:
-            doubts.append(Doubt(number, line.strip(), "制御文字を取り除きました。"))
+            doubts.append(ImportIssue(number, line.strip(), "制御文字を取り除きました。"))
         if (usual := without_radicals(line)) != line:
-            doubts.append(Doubt(number, line.strip(), "部首の文字を、同じ形の漢字にしました。"))
+            doubts.append(ImportIssue(number, line.strip(), "部首の文字を、同じ形の漢字にしました。"))
             line = usual
         if line.strip():
             lines.append((number, line.strip()))
             indents[number] = width(line.removesuffix(line.lstrip()).expandtabs())
         if len(lines) > MOST_LINES or number > MOST_LINES * _WITH_BLANKS:
             raise UnreadableFileError(f"{MOST_LINES:,}行を超えています。1回の会議ごとにファイルを分けてください。")
-    return Source(lines, doubts, encoding, indents)
+    return MinutesSource(lines, doubts, encoding, indents)

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from councils.minutes.importing.shapes import Name, fold
+from councils.minutes.importing.datatypes import Name, fold
 
 MEMBER_ROLES = (
     r"(?:(?:第[一二三\d]|筆頭)?副)?(?:会長|委員長|部会長|分科会長|座長|議長)(?:職務代[理行]者?|代理|代行)?"

@@ -7,10 +7,19 @@ import re
 from collections import Counter
 
 from councils.minutes.importing import agenda
+from councils.minutes.importing.datatypes import (
+    ENDS,
+    ImportIssue,
+    ParsedAgendaItem,
+    Severity,
+    is_cut,
+    is_prose,
+    is_wrapped,
+    width,
+)
 from councils.minutes.importing.headings import ceremony_of, heading_of, is_title
+from councils.minutes.importing.line_roles import SPEECH, LineRole, MinutesLine
 from councils.minutes.importing.papers import first_paper_line
-from councils.minutes.importing.roles import SPEECH, Line, Role
-from councils.minutes.importing.shapes import ENDS, Doubt, Item, Weight, is_cut, is_prose, is_wrapped, width
 from councils.minutes.importing.speakers import PARTICLE, Speakers, Turn
 
 MEMBER_NAMED = "委員の氏名です。そのまま取り込みます。公開の前に確認してください。"
@@ -37,11 +46,11 @@ class SpeechReader:
 
     def __init__(
         self,
-        lines: list[Line],
+        lines: list[MinutesLine],
         start: int,
-        items: list[Item],
+        items: list[ParsedAgendaItem],
         speakers: Speakers,
-        doubts: list[Doubt],
+        doubts: list[ImportIssue],
         *,
         is_transcript: bool = False,
     ) -> None:
@@ -55,14 +64,16 @@ class SpeechReader:
         # A summary's sentence without a full stop is not cut off if a speaker or an item follows.
         texts = ["" if self._is_boundary(at + 1) else lines[at].value for at in range(start, self.end)]
         self.wrapped = is_wrapped(texts)
-        self.current: Role | None = None  # SPEAKER or SUMMARY while its text goes on
+        self.current: LineRole | None = None  # SPEAKER or SUMMARY while its text goes on
         self.speaker = ""
         self.has_begun = self.mid_sentence = self.has_bulleted_items = False
         self.is_under_block = bool(start and agenda.block_of(lines[start - 1].value))
         self.asked: set[str] = set()
-        is_reached = len(items) == 1 and lines[start - 1].role == Role.ITEM
+        is_reached = len(items) == 1 and lines[start - 1].role == LineRole.ITEM
         self.waiting = [] if is_reached else list(items)  # listed, and not reached yet
-        listed = (agenda.marker_of(line.value) for line in lines[:start] if line.role in (Role.ITEM, Role.HEADING))
+        listed = (
+            agenda.marker_of(line.value) for line in lines[:start] if line.role in (LineRole.ITEM, LineRole.HEADING)
+        )
         self.markers = {marker.style: marker for marker in listed if marker}  # the last of each style
         self.point: agenda.Marker | None = None  # of a list within the present text
 
@@ -89,7 +100,7 @@ class SpeechReader:
             return not PARTICLE.match(turn.text)
         return bool(_is_heading(text) or agenda.block_of(text) or self._listed(text) or agenda.is_heading_of_item(text))
 
-    def _listed(self, text: str) -> Item | None:
+    def _listed(self, text: str) -> ParsedAgendaItem | None:
         return agenda.item_named(text, self.items, exactly=self.is_transcript)
 
     def read(self, at: int) -> None:
@@ -97,8 +108,10 @@ class SpeechReader:
         line = self.lines[at]
         if signed := self._signed(at):
             named = MEMBER_NAMED if self.speakers.names_a_member(signed.label) else ""
-            self._ask(line, f"行末の（{signed.label}）を、この行だけの発言者として読みました。{named}", Role.UTTERANCE)
-            line.role = Role.SPEAKER
+            self._ask(
+                line, f"行末の（{signed.label}）を、この行だけの発言者として読みました。{named}", LineRole.UTTERANCE
+            )
+            line.role = LineRole.SPEAKER
             self.follow(at)
             self.current = None  # what follows the name is no longer that speaker's
             return
@@ -107,7 +120,7 @@ class SpeechReader:
         line.role = (
             self._heading(at, line, turn)
             or (None if is_known else self._item(at, line))
-            or (Role.SPEAKER if turn and self._opens(at, line, turn) else self._text(at, line, turn))
+            or (LineRole.SPEAKER if turn and self._opens(at, line, turn) else self._text(at, line, turn))
         )
         self.follow(at)
 
@@ -119,40 +132,40 @@ class SpeechReader:
         """Go on from the role that the line has."""
         line = self.lines[at]
         marker = agenda.marker_of(line.value)
-        self.is_under_block = line.role == Role.ITEM and bool(agenda.block_of(line.value))
+        self.is_under_block = line.role == LineRole.ITEM and bool(agenda.block_of(line.value))
         if line.role in SPEECH:
-            self.has_begun, self.point = True, marker or (None if line.role == Role.SPEAKER else self.point)
-            self.current = line.role if line.role != Role.UTTERANCE else Role.SPEAKER
-            self.speaker = self.speakers.split(line.value)[0] if line.role == Role.SPEAKER else self.speaker
+            self.has_begun, self.point = True, marker or (None if line.role == LineRole.SPEAKER else self.point)
+            self.current = line.role if line.role != LineRole.UTTERANCE else LineRole.SPEAKER
+            self.speaker = self.speakers.split(line.value)[0] if line.role == LineRole.SPEAKER else self.speaker
             self.mid_sentence = line.value.endswith("、") or (self.wrapped and is_cut(line.value))
-        elif line.role in (Role.ITEM, Role.HEADING):
+        elif line.role in (LineRole.ITEM, LineRole.HEADING):
             self.current, self.point, self.mid_sentence = None, None, False
             self.markers |= {marker.style: marker} if marker else {}
-            if line.role == Role.ITEM and (item := self._listed(line.value)):
+            if line.role == LineRole.ITEM and (item := self._listed(line.value)):
                 self.waiting = [one for one in self.waiting if one is not item]
-            elif line.role == Role.ITEM and not agenda.block_of(line.value) and not agenda.is_tail(line.value):
+            elif line.role == LineRole.ITEM and not agenda.block_of(line.value) and not agenda.is_tail(line.value):
                 self.items.append(agenda.read_item(line.number, agenda.without_marker(line.value)))
                 self.items[-1].place = marker.number if marker else 0
 
-    def _heading(self, at: int, line: Line, turn: Turn | None) -> Role | None:
+    def _heading(self, at: int, line: MinutesLine, turn: Turn | None) -> LineRole | None:
         heading = heading_of(line.value)
         if self.mid_sentence and not agenda.marker_of(line.value):
             return None
-        if heading and heading.role == Role.ITEM and heading.rest and not self.is_transcript:
+        if heading and heading.role == LineRole.ITEM and heading.rest and not self.is_transcript:
             line.value = heading.rest if not is_prose(heading.rest) else line.value
-            return None if is_prose(heading.rest) else Role.ITEM
+            return None if is_prose(heading.rest) else LineRole.ITEM
         is_caption = turn and turn.label in ("質疑", "意見") and not turn.text and self._is_boundary(at + 1)
         is_block = agenda.block_of(line.value) and (
             self.current is None or self._is_boundary(at + 1) or self._follows(line)
         )
         if is_block and not self.is_transcript and not _is_heading(line.value):
-            return Role.ITEM
+            return LineRole.ITEM
         if is_block or is_caption or _is_heading(line.value):
-            self.doubts.append(Doubt(line.number, line.text, agenda.HEADING))
-            return Role.HEADING
+            self.doubts.append(ImportIssue(line.number, line.text, agenda.HEADING))
+            return LineRole.HEADING
         return None
 
-    def _follows(self, line: Line) -> bool:
+    def _follows(self, line: MinutesLine) -> bool:
         """Whether its number is the next of the agenda, and not of a list within an utterance."""
         marker = agenda.marker_of(line.value)
         if marker is None or (self.point and marker.follows(self.point)):
@@ -161,24 +174,24 @@ class SpeechReader:
             return True
         return marker.follows(self.markers[marker.style]) if marker.style in self.markers else self.current is None
 
-    def _item(self, at: int, line: Line) -> Role | None:
+    def _item(self, at: int, line: MinutesLine) -> LineRole | None:
         text, above = line.value, self.lines[at - 1]
         marker, stands_apart = agenda.marker_of(text), self.current is None or self._is_boundary(at + 1)
         if self._listed(text) and (marker or self.is_transcript or not self.mid_sentence):
             if not marker and not stands_apart and not self.is_transcript:
-                self._ask(line, "議題の見出しとして読みました。", Role.UTTERANCE)
-            return Role.ITEM
+                self._ask(line, "議題の見出しとして読みました。", LineRole.UTTERANCE)
+            return LineRole.ITEM
         if self.is_transcript or is_prose(text) or (self.mid_sentence and not marker):
             return None
-        if at and above.role == Role.ITEM and agenda.continues(above.value, text):
-            return Role.ITEM
-        if at and above.role == Role.ITEM and self._is_subtitle(at):
-            self.doubts.append(Doubt(line.number, line.text, agenda.SUBTITLE, Weight.OPEN, (Role.ITEM,)))
-            return Role.HEADING
+        if at and above.role == LineRole.ITEM and agenda.continues(above.value, text):
+            return LineRole.ITEM
+        if at and above.role == LineRole.ITEM and self._is_subtitle(at):
+            self.doubts.append(ImportIssue(line.number, line.text, agenda.SUBTITLE, Severity.OPEN, (LineRole.ITEM,)))
+            return LineRole.HEADING
         is_first = not self.items and self.current is None and not re.search("意見|質疑", above.text)
         if (is_first or self.has_bulleted_items) and agenda.is_bulleted_title(text):
             self.has_bulleted_items = True
-            return Role.ITEM
+            return LineRole.ITEM
         return self._new_item(at, line, marker, stands_apart=stands_apart)
 
     def _is_subtitle(self, at: int) -> bool:
@@ -187,10 +200,14 @@ class SpeechReader:
         above = self.lines[at - 1]
         if not agenda.may_be_subtitle(line.value, above.value):
             return False
-        is_repeated = any(earlier.role == Role.LEFT_OUT and earlier.text == line.text for earlier in self.lines[:at])
+        is_repeated = any(
+            earlier.role == LineRole.LEFT_OUT and earlier.text == line.text for earlier in self.lines[:at]
+        )
         return is_repeated or (line.indent > above.indent and agenda.is_heading_of_item(line.value))
 
-    def _new_item(self, at: int, line: Line, marker: agenda.Marker | None, *, stands_apart: bool) -> Role | None:
+    def _new_item(
+        self, at: int, line: MinutesLine, marker: agenda.Marker | None, *, stands_apart: bool
+    ) -> LineRole | None:
         text, above = line.value, self.lines[at - 1]
         follows, is_named = self._follows(line), agenda.is_heading_of_item(text)
         if marker and self.point and marker.follows(self.point) and not agenda.names_itself(text):
@@ -200,27 +217,27 @@ class SpeechReader:
             if not (follows and stands_apart and is_outer) or (is_cut(text) and not self._is_boundary(at + 1)):
                 return None
         is_like_the_others = not marker and not any(
-            one.role == Role.ITEM and agenda.marker_of(one.value) for one in self.lines[:at]
+            one.role == LineRole.ITEM and agenda.marker_of(one.value) for one in self.lines[:at]
         )
-        is_sure = follows or above.role == Role.HEADING or agenda.names_itself(text) or not self.items
+        is_sure = follows or above.role == LineRole.HEADING or agenda.names_itself(text) or not self.items
         may_be_listed = any(not marker or item.place == marker.number for item in self.waiting)
         if may_be_listed or not (is_sure or is_like_the_others):
-            self._ask(line, "次第にない議題として読みました。", Role.HEADING, Role.UTTERANCE)
-        return Role.ITEM
+            self._ask(line, "次第にない議題として読みました。", LineRole.HEADING, LineRole.UTTERANCE)
+        return LineRole.ITEM
 
-    def _opens(self, at: int, line: Line, turn: Turn) -> bool:
+    def _opens(self, at: int, line: MinutesLine, turn: Turn) -> bool:
         """Whether the label opens an utterance; says so in a doubt unless that is certain."""
         is_usual = turn.style == self.usual
         is_tight = bool(turn.text) and not line.value.removesuffix(turn.text)[-1:].isspace()
         reads_on = is_tight and PARTICLE.match(turn.text)
         if self.mid_sentence and (reads_on or turn.standing == "other" or (turn.style == "plain" and not is_usual)):
             return False
-        weight = Weight.NOTE
+        weight = Severity.NOTE
         if turn.standing == "other":
             is_alone = not turn.text and (turn.style == "plain" or self._is_boundary(at + 1) or not self.speaker)
             opens = is_usual and not is_alone and not heading_of(line.value)
             question = UNLISTED
-            weight = Weight.RISKY
+            weight = Severity.RISKY
         elif turn.standing == "official":
             opens = is_usual or turn.style in _MARKED
             question = "" if turn.label in self.asked else UNLISTED_TITLE
@@ -230,51 +247,58 @@ class SpeechReader:
         if not opens:
             return False
         if self.mid_sentence and (is_tight or turn.style == "plain") and not (is_usual and not turn.text):
-            question, weight = question + "前の文が終わっていませんが、ここから別の発言として読みました。", Weight.RISKY
+            question, weight = (
+                question + "前の文が終わっていませんが、ここから別の発言として読みました。",
+                Severity.RISKY,
+            )
         if turn.label not in self.asked and self.speakers.names_a_member(turn.label):
             question += MEMBER_NAMED
         self.asked.add(turn.label)
         if question:
-            self.doubts.append(Doubt(line.number, turn.label, question, weight, (Role.UTTERANCE,)))
+            self.doubts.append(ImportIssue(line.number, turn.label, question, weight, (LineRole.UTTERANCE,)))
         return True
 
-    def _text(self, at: int, line: Line, turn: Turn | None) -> Role:
+    def _text(self, at: int, line: MinutesLine, turn: Turn | None) -> LineRole:
         text = line.value
         is_first = (
             bool(at)
-            and self.lines[at - 1].role == Role.SPEAKER
+            and self.lines[at - 1].role == LineRole.SPEAKER
             and not self.speakers.split(self.lines[at - 1].value)[1]
         )
         is_narrated = not (self.mid_sentence or is_first or self.is_transcript) and bool(
-            _NARRATION.fullmatch(text) or ((heading := heading_of(text)) and heading.role == Role.UTTERANCE)
+            _NARRATION.fullmatch(text) or ((heading := heading_of(text)) and heading.role == LineRole.UTTERANCE)
         )
-        if (self.current == Role.SPEAKER and not is_narrated) or (self.is_transcript and self.speaker):
-            weight = Weight.RISKY if self.current is None else self._doubt_of(at, text, turn, is_first=is_first)
+        if (self.current == LineRole.SPEAKER and not is_narrated) or (self.is_transcript and self.speaker):
+            weight = Severity.RISKY if self.current is None else self._doubt_of(at, text, turn, is_first=is_first)
             if weight is not None:
                 question = f"（{self.speaker}）の発言の続きとして読みました。"
-                self.doubts.append(Doubt(line.number, text, question, weight, (Role.SUMMARY, Role.LEFT_OUT)))
-            return Role.UTTERANCE
-        if self.current != Role.SUMMARY:
-            question, others = "発言者のない文です。要旨として取り込みます。", (Role.UTTERANCE, Role.LEFT_OUT)
-            self.doubts.append(Doubt(line.number, text, question, Weight.OPEN if self.usual else Weight.NOTE, others))
+                self.doubts.append(
+                    ImportIssue(line.number, text, question, weight, (LineRole.SUMMARY, LineRole.LEFT_OUT))
+                )
+            return LineRole.UTTERANCE
+        if self.current != LineRole.SUMMARY:
+            question, others = "発言者のない文です。要旨として取り込みます。", (LineRole.UTTERANCE, LineRole.LEFT_OUT)
+            self.doubts.append(
+                ImportIssue(line.number, text, question, Severity.OPEN if self.usual else Severity.NOTE, others)
+            )
         if not self.mid_sentence and agenda.is_heading_of_item(text):
-            self._ask(line, "議題の見出しではなく、要旨として読みました。", Role.ITEM)
-        return Role.SUMMARY
+            self._ask(line, "議題の見出しではなく、要旨として読みました。", LineRole.ITEM)
+        return LineRole.SUMMARY
 
-    def _doubt_of(self, at: int, text: str, turn: Turn | None, *, is_first: bool) -> Weight | None:
+    def _doubt_of(self, at: int, text: str, turn: Turn | None, *, is_first: bool) -> Severity | None:
         if not self.mid_sentence and _DIRECTION.fullmatch(text):
-            return Weight.NOTE if self._is_boundary(at + 1) else Weight.RISKY
+            return Severity.NOTE if self._is_boundary(at + 1) else Severity.RISKY
         if turn and (turn.standing != "other" or turn.style in _MARKED or (turn.text and not self.wrapped)):
-            return Weight.RISKY
+            return Severity.RISKY
         if self.mid_sentence or is_first:
-            return Weight.RISKY if text.isdigit() else None
+            return Severity.RISKY if text.isdigit() else None
         is_open = not text.endswith((*ENDS, "、")) and not is_prose(text) and not text.startswith("・")
         is_heading = is_open and (self._is_boundary(at + 1) or width(text) <= _LABEL_WIDTH)
         is_item = agenda.is_heading_of_item(text) and not is_cut(text)
-        return Weight.RISKY if is_heading or is_item or _FOREIGN.match(text) or is_title(text) else None
+        return Severity.RISKY if is_heading or is_item or _FOREIGN.match(text) or is_title(text) else None
 
-    def _ask(self, line: Line, question: str, *others: Role) -> None:
-        self.doubts.append(Doubt(line.number, line.text, question, Weight.RISKY, others))
+    def _ask(self, line: MinutesLine, question: str, *others: LineRole) -> None:
+        self.doubts.append(ImportIssue(line.number, line.text, question, Severity.RISKY, others))
 
 
 def _is_sure(turn: Turn) -> bool:
@@ -285,4 +309,4 @@ def _is_heading(text: str) -> bool:
     """開会, or 議事 or 質疑応答 with nothing behind it."""
     heading = heading_of(text)
     is_bare = heading is not None and (not heading.rest or heading.words.startswith("発言者"))
-    return bool(ceremony_of(text) or (heading and is_bare and heading.role in (Role.ITEM, Role.UTTERANCE)))
+    return bool(ceremony_of(text) or (heading and is_bare and heading.role in (LineRole.ITEM, LineRole.UTTERANCE)))

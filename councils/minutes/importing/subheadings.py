@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from councils.minutes.importing.attendees import has_label
-from councils.minutes.importing.roles import Role, Value
-from councils.minutes.importing.shapes import Doubt, Name, Weight, fold
+from councils.minutes.importing.datatypes import ImportIssue, Name, Severity, fold
+from councils.minutes.importing.line_roles import LineRole, Value
 from councils.minutes.importing.speakers import MEMBER_ROLES
 
 # How or where somebody took part.
@@ -24,7 +24,7 @@ _NOT_ONLY_A_NAME = re.compile(
 _MARK = re.compile(r"[（(]?(?:\d{1,2}|[ア-ン])[）).．\s]|[⑴-⒇①-⑳Ⅰ-Ⅻ]")
 
 
-def subheadings(names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[int, str]) -> Iterator[Doubt]:
+def subheadings(names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[int, str]) -> Iterator[ImportIssue]:
     """Ask about each of one group's `names` that the roster lacks and that looks like no name.
 
     `texts` are the lines by number. A name that the clerk typed has no line, and is taken as it is.
@@ -37,11 +37,11 @@ def subheadings(names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[i
         below = next((texts[line] for line in lines if line > name.line), "")
         if _is_no_name(name) or (is_alone and _heads(texts[name.line], below)):
             question = f"「{name}」は、名簿になく、見出しか番号のようです。委員の氏名であれば、このまま取り込みます。"
-            others = (Role.HEADING,) if is_alone else ()  # A line with other names is no heading as a whole.
-            yield Doubt(name.line, str(name), question, Weight.RISKY, others, Value.ATTENDEES.label)
+            others = (LineRole.HEADING,) if is_alone else ()  # A line with other names is no heading as a whole.
+            yield ImportIssue(name.line, str(name), question, Severity.RISKY, others, Value.ATTENDEES.label)
         elif _NOT_ONLY_A_NAME.search(name.surname) or _is_title(name.given_name):
             question = f"「{name}」は、名簿になく、氏名以外の語を含むようです。氏名であれば、このまま取り込みます。"
-            yield Doubt(name.line, str(name), question, Weight.RISKY, column=Value.ATTENDEES.label)
+            yield ImportIssue(name.line, str(name), question, Severity.RISKY, column=Value.ATTENDEES.label)
 
 
 def _is_title(given_name: str) -> bool:

@@ -4,8 +4,8 @@ import re
 import unicodedata
 from datetime import date, time
 
-from councils.minutes.importing.roles import Role
-from councils.minutes.importing.shapes import Doubt, Weight, in_figures
+from councils.minutes.importing.datatypes import ImportIssue, Severity, in_figures
+from councils.minutes.importing.line_roles import LineRole
 from nerima_core.common import wareki
 from nerima_core.common.values.dates import TIME, date_of
 
@@ -38,22 +38,22 @@ def has_time(words: str) -> bool:
     return bool(TIME.search(_plain(words)) and _CLOCK.search(_plain(words)))
 
 
-def read_when(words: str, line: int, doubts: list[Doubt]) -> tuple[date | None, time | None, time | None]:
+def read_when(words: str, line: int, doubts: list[ImportIssue]) -> tuple[date | None, time | None, time | None]:
     """The day, the opening and the close; None, and a doubt, for what cannot be read."""
 
-    def ask(question: str, weight: Weight) -> None:
-        doubts.append(Doubt(line, words, question, weight, column=Role.DATE.label))
+    def ask(question: str, weight: Severity) -> None:
+        doubts.append(ImportIssue(line, words, question, weight, column=LineRole.DATE.label))
 
     days = list(_DAY.finditer(_plain(words)))
     try:
         day = _day(days[0]["day"] if days else "")
     except ValueError as refusal:
-        ask(f"開催日を読み取れません。{refusal}日時の行を指定するか、{_EXAMPLE}", Weight.MISSING)
+        ask(f"開催日を読み取れません。{refusal}日時の行を指定するか、{_EXAMPLE}", Severity.MISSING)
         return None, None, None
     if len({"".join(one["day"].split()) for one in days}) > 1:
-        ask("日付が複数あります。最初の日を開催日としました。", Weight.RISKY)
+        ask("日付が複数あります。最初の日を開催日としました。", Severity.RISKY)
     if days[0]["weekday"] not in (None, weekday := _WEEKDAYS[day.weekday()]):
-        ask(f"曜日が合いません（{weekday}曜日です）。", Weight.OPEN)
+        ask(f"曜日が合いません（{weekday}曜日です）。", Severity.OPEN)
     clocks = list(_CLOCK.finditer(days[0].string, days[0].end()))
     times = [_clock(clock) for clock in clocks[:2]]
     starts_at, ends_at = [*times, None, None][:2]
@@ -62,12 +62,12 @@ def read_when(words: str, line: int, doubts: list[Doubt]) -> tuple[date | None, 
         later = ends_at.replace(hour=ends_at.hour + _NOON)
         ends_at = later if later.hour - starts_at.hour < 9 else ends_at
     if None in times or (starts_at and ends_at and ends_at <= starts_at):
-        ask("開会と閉会の時刻を読み取れません。時刻は不明とします。", Weight.RISKY)
+        ask("開会と閉会の時刻を読み取れません。時刻は不明とします。", Severity.RISKY)
         return day, None, None
     is_odd = len(clocks) > 2 or bool(starts_at and starts_at.hour < 7)
     if is_odd or len(clocks) < 2:
         read = ["不明" if at is None else f"{at:%H:%M}" for at in (starts_at, ends_at)]
-        ask(f"開会を{read[0]}、閉会を{read[1]}として読みました。", Weight.RISKY if is_odd else Weight.NOTE)
+        ask(f"開会を{read[0]}、閉会を{read[1]}として読みました。", Severity.RISKY if is_odd else Severity.NOTE)
     return day, starts_at, ends_at
 
 

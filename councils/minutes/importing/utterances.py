@@ -3,9 +3,18 @@
 import re
 from collections.abc import Mapping
 
+from councils.minutes.importing.datatypes import (
+    ENDS,
+    NOBODY,
+    ImportIssue,
+    ParsedAgendaItem,
+    ParsedUtterance,
+    Severity,
+    is_wrapped,
+    width,
+)
 from councils.minutes.importing.headings import ceremony_of
-from councils.minutes.importing.roles import SPEECH, Line, Role
-from councils.minutes.importing.shapes import ENDS, NOBODY, Doubt, Item, Said, Weight, is_wrapped, width
+from councils.minutes.importing.line_roles import SPEECH, LineRole, MinutesLine
 from councils.minutes.importing.speakers import Speakers
 
 # A line of the right column holds some 32 characters; one so much shorter ends its paragraph.
@@ -15,19 +24,22 @@ _BULLETS = tuple("・○〇●→⇒")
 
 
 def read_utterances(
-    lines: list[Line], titles: Mapping[int, Item | None], speakers: Speakers, doubts: list[Doubt]
-) -> list[Said]:
+    lines: list[MinutesLine],
+    titles: Mapping[int, ParsedAgendaItem | None],
+    speakers: Speakers,
+    doubts: list[ImportIssue],
+) -> list[ParsedUtterance]:
     """`titles`: the item that a line names, by the line's number; None for a line that ends the one before."""
-    said: list[Said] = []
-    under: Item | None = None
-    listed, previous = 0, Role.HEADING
-    for line in (line for line in lines if line.role != Role.LEFT_OUT):
+    said: list[ParsedUtterance] = []
+    under: ParsedAgendaItem | None = None
+    listed, previous = 0, LineRole.HEADING
+    for line in (line for line in lines if line.role != LineRole.LEFT_OUT):
         if line.number in titles:
             under = titles[line.number]
             if under and under.line == line.number and not said:
                 listed += 1
                 under = under if listed == 1 else None  # the end of a list is no title of what follows
-        elif line.role == Role.HEADING and under and under.line and _ends_item(line, said, titles):
+        elif line.role == LineRole.HEADING and under and under.line and _ends_item(line, said, titles):
             under = None
         elif line.role in SPEECH:
             _add(line, said, under, previous, speakers, doubts)
@@ -35,7 +47,7 @@ def read_utterances(
     return _finished(said, doubts)
 
 
-def _ends_item(line: Line, said: list[Said], titles: Mapping[int, Item | None]) -> bool:
+def _ends_item(line: MinutesLine, said: list[ParsedUtterance], titles: Mapping[int, ParsedAgendaItem | None]) -> bool:
     """The close; or a heading between an agenda of one item and the first words."""
     if said:
         return bool((found := ceremony_of(line.text)) and found["end"])
@@ -44,15 +56,20 @@ def _ends_item(line: Line, said: list[Said], titles: Mapping[int, Item | None]) 
 
 
 def _add(
-    line: Line, said: list[Said], under: Item | None, previous: Role, speakers: Speakers, doubts: list[Doubt]
+    line: MinutesLine,
+    said: list[ParsedUtterance],
+    under: ParsedAgendaItem | None,
+    previous: LineRole,
+    speakers: Speakers,
+    doubts: list[ImportIssue],
 ) -> None:
     first, *others = [line.value] if line.is_chosen else _parted(line, speakers, doubts)
     turns = [speakers.split(text) for text in others]
-    if line.role == Role.SPEAKER:
+    if line.role == LineRole.SPEAKER:
         turns.insert(0, speakers.split(first))
-    elif said and (line.role == Role.UTTERANCE or (previous == Role.SUMMARY and said[-1].speaker == NOBODY)):
+    elif said and (line.role == LineRole.UTTERANCE or (previous == LineRole.SUMMARY and said[-1].speaker == NOBODY)):
         if said[-1].under is not under:
-            said.append(Said(line.number, said[-1].speaker, [], under))
+            said.append(ParsedUtterance(line.number, said[-1].speaker, [], under))
         said[-1].paragraphs.append(first)
         said[-1].last_line = line.number
     else:
@@ -60,31 +77,35 @@ def _add(
     for label, text in turns:
         if not label:
             question = "発言者を読み取れません。行の先頭に「（会長）」のように入力してください。"
-            doubts.append(Doubt(line.number, line.text, question, Weight.MISSING, (Role.UTTERANCE, Role.SUMMARY)))
-        said.append(Said(line.number, label or NOBODY, [text] if text else [], under, line.number))
+            doubts.append(
+                ImportIssue(line.number, line.text, question, Severity.MISSING, (LineRole.UTTERANCE, LineRole.SUMMARY))
+            )
+        said.append(ParsedUtterance(line.number, label or NOBODY, [text] if text else [], under, line.number))
     line.stored = "".join(f"（{label}）" for label, _ in turns)
 
 
-def _parted(line: Line, speakers: Speakers, doubts: list[Doubt]) -> list[str]:
+def _parted(line: MinutesLine, speakers: Speakers, doubts: list[ImportIssue]) -> list[str]:
     """「…です。（委員） 質問です。」: a line break that was lost."""
     parts, start = [], 0
     for gap in _INLINE.finditer(line.value):
         turn = speakers.turn_of(line.value[gap.end() : gap.end() + 80])
         if turn and turn.text and turn.standing != "other":
             question = "行の途中にあります。ここから別の発言として読みました。"
-            doubts.append(Doubt(line.number, turn.label, question, Weight.OPEN, (line.role,)))
+            doubts.append(ImportIssue(line.number, turn.label, question, Severity.OPEN, (line.role,)))
             parts.append(line.value[start : gap.start()])
             start = gap.end()
     return [*parts, line.value[start:]]
 
 
-def _finished(said: list[Said], doubts: list[Doubt]) -> list[Said]:
+def _finished(said: list[ParsedUtterance], doubts: list[ImportIssue]) -> list[ParsedUtterance]:
     """Without the empty ones, and with the lines of a page joined to paragraphs."""
     wrapped = is_wrapped([text for one in said for text in (*one.paragraphs[:-1], "")])
     for one in said:
         if not one.paragraphs:
             question = "発言のない発言者です。取り込みません。前の行の発言者でないか、確認してください。"
-            doubts.append(Doubt(one.line, one.speaker, question, Weight.RISKY, (Role.UTTERANCE, Role.HEADING)))
+            doubts.append(
+                ImportIssue(one.line, one.speaker, question, Severity.RISKY, (LineRole.UTTERANCE, LineRole.HEADING))
+            )
         elif wrapped:
             # The label stands in the first line, beside the words.
             one.paragraphs = _joined(one.paragraphs, first_indent=width(one.speaker) + 2)

@@ -6,12 +6,12 @@ A label's cell and the cell beside it become one line with a tab between them, a
 from collections.abc import Iterable
 
 from councils.minutes.importing.attendees import is_row
+from councils.minutes.importing.datatypes import ImportIssue, Severity, UnreadableFileError
 from councils.minutes.importing.headings import heading_of
-from councils.minutes.importing.shapes import Doubt, UnreadableFileError, Weight
 from councils.minutes.importing.speakers import is_role
 from nerima_core.common.tables.budget import Budget
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.common.tables.sheets import Aside, AsideKind
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.sheets import NonCellContent, NonCellKind
 from nerima_core.common.tables.word_text import BROKEN, Block, Paragraph, read_blocks
 
 MOST_XML = 30 * 1024 * 1024  # bytes of the parts that are read, unpacked
@@ -25,16 +25,16 @@ _TOO_LARGE = (
 )
 
 
-def read_word(content: bytes) -> tuple[list[str], list[Doubt]]:
+def read_word(content: bytes) -> tuple[list[str], list[ImportIssue]]:
     """The lines, and a doubt for each text or picture that is not among them. Raises UnreadableFileError."""
     reader = _Reader(Budget(unpacked=MOST_XML, nodes=MOST_NODES, elements=MOST_ELEMENTS, characters=MOST_CHARACTERS))
     lines: list[str] = []
-    doubts: list[Doubt] = []
+    doubts: list[ImportIssue] = []
     try:
         for block in read_blocks(content, reader.budget):
-            number = 0 if isinstance(block, Aside) else len(lines) + 1
+            number = 0 if isinstance(block, NonCellContent) else len(lines) + 1
             lines += reader.lines_of([block])
-            doubts += [Doubt(number, *note, column="Word") for note in reader.notes]
+            doubts += [ImportIssue(number, *note, column="Word") for note in reader.notes]
             reader.notes.clear()
     except TableError as error:
         raise UnreadableFileError(_BROKEN if str(error) == BROKEN else _TOO_LARGE) from error
@@ -44,28 +44,28 @@ def read_word(content: bytes) -> tuple[list[str], list[Doubt]]:
 class _Reader:
     def __init__(self, budget: Budget) -> None:
         self.budget = budget
-        self.notes: list[tuple[str, str, Weight]] = []  # of the present block: the words, the question
+        self.notes: list[tuple[str, str, Severity]] = []  # of the present block: the words, the question
 
     def lines_of(self, blocks: Iterable[Block]) -> list[str]:
         lines: list[str] = []
         for block in blocks:
-            if isinstance(block, Aside):
+            if isinstance(block, NonCellContent):
                 self._put_aside(block)
             elif isinstance(block, Paragraph):
                 lines += self._paragraph(block)
             elif block.is_hidden:
                 words = "　".join(line for cell in block.cells for line in self.lines_of(cell.blocks))
-                self._put_aside(Aside(AsideKind.HIDDEN, words))
+                self._put_aside(NonCellContent(NonCellKind.HIDDEN, words))
             else:
                 lines += self._row([self.lines_of(cell.blocks) for cell in block.cells])
         return lines
 
-    def _put_aside(self, aside: Aside) -> None:
+    def _put_aside(self, aside: NonCellContent) -> None:
         self.budget.spend("characters", len(aside.text))
-        fate = "〓に置き換えました。" if aside.kind == AsideKind.SYMBOL else "取り込みません。"
-        weight = Weight.OPEN if aside.kind.is_shown else Weight.NOTE
+        fate = "〓に置き換えました。" if aside.kind == NonCellKind.SYMBOL else "取り込みません。"
+        weight = Severity.OPEN if aside.kind.is_shown else Severity.NOTE
         if aside.kind.is_unread:
-            fate, weight = "表示どおりに読み取れません。行の文字を確認してください。", Weight.RISKY
+            fate, weight = "表示どおりに読み取れません。行の文字を確認してください。", Severity.RISKY
         self.notes.append((aside.text, f"{aside.kind}は、{fate}", weight))
 
     def _paragraph(self, paragraph: Paragraph) -> list[str]:
@@ -74,7 +74,7 @@ class _Reader:
         self.budget.spend("characters", len(number) + len(paragraph.text))
         self.budget.spend("elements", _LINE_BREAK * (number + text).count("\n"))
         if paragraph.struck:
-            self.notes.append((paragraph.struck, "取り消し線の文字です。取り込みません。", Weight.NOTE))
+            self.notes.append((paragraph.struck, "取り消し線の文字です。取り込みません。", Severity.NOTE))
         for aside in paragraph.asides:
             self._put_aside(aside)
         lines = (f"{number} {text}" if number and text.strip() else text or number).split("\n")
@@ -103,7 +103,7 @@ class _Reader:
         """Only the height on the page says who said what, and a file does not record it."""
         words, several = "、".join(labels), "一つの欄に複数の発言者があります。"
         if len(labels) == len(texts):
-            self.notes.append((words, f"{several}段落の順に対応させました。", Weight.RISKY))
+            self.notes.append((words, f"{several}段落の順に対応させました。", Severity.RISKY))
             return [f"{label}\t{text}" for label, text in zip(labels, texts, strict=True)]
-        self.notes.append((words, f"{several}誰の発言か分からないため、一つの発言としました。", Weight.RISKY))
+        self.notes.append((words, f"{several}誰の発言か分からないため、一つの発言としました。", Severity.RISKY))
         return [f"{'・'.join(dict.fromkeys(labels))}\t{texts[0]}", *texts[1:]]

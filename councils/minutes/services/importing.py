@@ -14,9 +14,9 @@ from councils.meetings.services.meetings import create_meeting
 from councils.meetings.services.outcomes import record_outcome, take_vote
 from councils.members.services.members import appoint
 from councils.minutes.importing import Plan, plan_of
+from councils.minutes.importing.datatypes import Name, ParsedAgendaItem, Severity, fold
+from councils.minutes.importing.line_roles import Answers
 from councils.minutes.importing.review import alike
-from councils.minutes.importing.roles import Answers
-from councils.minutes.importing.shapes import Item, Name, Weight, fold
 from councils.models import (
     AgendaItem,
     Answer,
@@ -34,7 +34,7 @@ from councils.papers.services import add_paper
 from nerima_core.files import services as files
 from nerima_core.files.models import StoredFile
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 _LABELS = {"title": "標題・議題・職名", "text": "発言・資料の本文", "number": "番号"}  # fields of several models
@@ -92,7 +92,7 @@ def refusals_of(plan: Plan, *, actor: Actor, add_members: bool = False, strict: 
 
 def _unanswered(plan: Plan, *, strict: bool) -> list[str]:
     found = []
-    for group in alike(plan.questions(Weight.OPEN if strict else Weight.RISKY)):
+    for group in alike(plan.questions(Severity.OPEN if strict else Severity.RISKY)):
         first, *more = group.doubts
         place = f"{first.line}行目" if first.line else first.column
         found.append(f"{place}{f'ほか{len(more)}件' if more else ''}：{first.question}")
@@ -102,7 +102,7 @@ def _unanswered(plan: Plan, *, strict: bool) -> list[str]:
 def obstacles_of(plan: Plan, *, actor: Actor, add_members: bool = False) -> list[str]:
     """The refusals apart from the questions."""
     rules.require_action(actor, "import_minutes")
-    if plan.refusals or plan.questions(Weight.MISSING):
+    if plan.refusals or plan.questions(Severity.MISSING):
         return plan.refusals
     found = [str(UnknownMembers(plan.unknown))] if plan.unknown and not add_members else []
     try:
@@ -206,7 +206,7 @@ def _write_agenda(plan: Plan, meeting: Meeting, actor: Actor) -> dict[int, Agend
     return items
 
 
-def _subject_of(item: Item) -> str:
+def _subject_of(item: ParsedAgendaItem) -> str:
     """What a report is about, by the words of its title."""
     words = {"監査": Subject.AUDIT, "紛失": Subject.INCIDENT, "漏えい": Subject.INCIDENT, "不適切": Subject.INCIDENT}
     words |= {"条例の一部": Subject.AMENDMENT, "保護評価": Subject.ASSESSMENT}

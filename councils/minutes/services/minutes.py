@@ -12,13 +12,13 @@ from councils.meetings.services.attendance import name_ward_side
 from councils.minutes import editions
 from councils.minutes.changes import minutes_changes
 from councils.minutes.closed_item_leaks import leaks_in
-from councils.minutes.closed_items import misplaced_speech_warning
+from councils.minutes.closed_item_warnings import misplaced_speech_warning
 from councils.minutes.drafting import headings_of
-from councils.minutes.keeping import keep_pdf
+from councils.minutes.likely_names import other_names_in
 from councils.minutes.marks import unresolved
 from councils.minutes.member_names import member_names_in
-from councils.minutes.other_names import other_names_in
-from councils.minutes.services.results import redraft_headings, redraft_lines, replace_invented_lines
+from councils.minutes.pdf_storage import keep_pdf
+from councils.minutes.services.generated_lines import redraft_headings, redraft_lines, replace_invented_lines
 from councils.minutes.sheets import CODE
 from councils.models import (
     CorrectionStatus,
@@ -30,12 +30,12 @@ from councils.models import (
 )
 from councils.models.minutes import HEADINGS
 from nerima_core.common.publication import PENDING, is_carried_out
-from nerima_core.dispatches.services import approvals, issues
-from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
-from nerima_core.files import issued
+from nerima_core.dispatches.services import approvals, issuance
+from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.files import issued_pdfs
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.facts import require_unchanged, summary
-from nerima_core.history.writing import Actor
+from nerima_core.history.fact_snapshots import require_unchanged, summary
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 PAPER_KIND = "minutes"
@@ -128,7 +128,7 @@ def settle_minutes(
 
 
 @transaction.atomic
-def publish_minutes(minutes: Minutes, *, actor: Actor, particulars: Particulars = NO_PARTICULARS) -> Minutes:
+def publish_minutes(minutes: Minutes, *, actor: Actor, particulars: IssueDetails = NO_PARTICULARS) -> Minutes:
     """確定 → 公開: from now on everybody can read it. Raises DomainError, NotApproved.
 
     Minutes that were taken down and changed are marked with the day of the correction, without a note.
@@ -140,14 +140,14 @@ def publish_minutes(minutes: Minutes, *, actor: Actor, particulars: Particulars 
 
 
 def publish(
-    minutes: Minutes, note: str, action: str, actor: Actor, particulars: Particulars = NO_PARTICULARS
+    minutes: Minutes, note: str, action: str, actor: Actor, particulars: IssueDetails = NO_PARTICULARS
 ) -> Minutes:
     """For a service that has locked them. Minutes that were public before keep their first day."""
     if refusal := publication_refusal(minutes.meeting):
         raise refusal
     today = timezone.localdate()
     given = {"particulars": particulars, "options": {"note": note}, "action": action}
-    with issues.issue(PAPER_KIND, minutes, on=today, actor=actor, **given):
+    with issuance.issue(PAPER_KIND, minutes, on=today, actor=actor, **given):
         minutes.published_on = today
         if correction := editions.pending_correction(minutes):
             minutes.published_on = editions.day_of(correction, "published_on")
@@ -179,7 +179,7 @@ def begin_correction(minutes: Minutes, reason: str) -> MinutesCorrection:
     """Not saved yet; it holds the published minutes as they are. Raises ReasonRequired."""
     if not reason.strip():
         raise ReasonRequired("会議要録の訂正・公開停止")
-    before = editions.snapshot(minutes) | {"paper": issued.kept_key(CODE, minutes)}
+    before = editions.snapshot(minutes) | {"paper": issued_pdfs.kept_key(CODE, minutes)}
     return MinutesCorrection(minutes=minutes, reason=reason, before=before)
 
 

@@ -11,10 +11,10 @@ from councils.minutes.services.minutes import PAPER_KIND, begin_correction, publ
 from councils.minutes.sheets import CODE
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection, MinutesStatus
 from nerima_core.dispatches.services import approvals
-from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
-from nerima_core.files import issued
+from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.files import issued_pdfs
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic
@@ -28,7 +28,7 @@ def correct_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
 
 @transaction.atomic
 def republish_minutes(
-    minutes: Minutes, *, note: str, actor: Actor, particulars: Particulars = NO_PARTICULARS
+    minutes: Minutes, *, note: str, actor: Actor, particulars: IssueDetails = NO_PARTICULARS
 ) -> Minutes:
     """The settled correction replaces what was published, with today's date and `note`, which everybody reads."""
     minutes = locked_minutes(minutes, actor, "republish_minutes")
@@ -60,7 +60,7 @@ def abandon_minutes_correction(minutes: Minutes, *, reason: str, actor: Actor) -
     vars(minutes).update(before["headings"], return_reason=before["return_reason"], lock=minutes.lock + 1)
     minutes.status, minutes.settled_on = MinutesStatus.PUBLISHED, editions.day_of(correction, "settled_on")
     minutes.store_as(actor, action=action, reason=reason)
-    issued.keep_again(CODE, minutes, before["paper"], actor=actor)
+    issued_pdfs.keep_again(CODE, minutes, before["paper"], actor=actor)
     return minutes
 
 

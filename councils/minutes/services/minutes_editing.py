@@ -6,15 +6,15 @@ from typing import Any
 from django.db import transaction
 
 from councils.meetings.locks import lock_meeting
+from councils.minutes.services.attending_officials import ACTION, name_ward_speakers
+from councils.minutes.services.generated_lines import redraft_headings, redraft_lines
 from councils.minutes.services.minutes import edit_minutes, locked
-from councils.minutes.services.results import redraft_headings, redraft_lines
 from councils.minutes.services.utterances import edit_utterance, remove_utterance, write_utterance
-from councils.minutes.services.ward_side import ACTION, name_ward_speakers
 from councils.minutes.transcript import Speech
 from councils.models import Minutes, Utterance
 from councils.models.minutes import LineKind
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 

@@ -8,7 +8,7 @@ from councils.minutes.services.minutes import locked
 from councils.models import AgendaItem, Meeting, Minutes, Utterance
 from nerima_core.common.text import name_key
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 

@@ -13,17 +13,17 @@ from councils.keeping import MINUTES
 from councils.minutes.forms.minutes import MinutesFileForm
 from councils.minutes.forms.minutes_review import ReviewForm
 from councils.minutes.importing import Plan, plan_of
+from councils.minutes.importing.datatypes import Severity
+from councils.minutes.importing.line_roles import Answers
 from councils.minutes.importing.review import Sheet, alike
-from councils.minutes.importing.roles import Answers
-from councils.minutes.importing.shapes import Weight
 from councils.minutes.services import importing as services
-from nerima_core.common.text import row_number
-from nerima_core.common.views import go_to
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect
 from nerima_core.files.models import StoredFile
 from nerima_core.files.services import content_of
 from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 
 _UNDOS = 10  # steps that can be taken back
 
@@ -74,7 +74,7 @@ class ConfirmMinutesImportView(ServiceFormView):
         return plan_of(content_of(self.object), Answers.from_json(self.steps[-1]))
 
     def _asked_line(self, name: str) -> int:
-        return row_number(self.request.GET.get(name, "")) or 0
+        return parse_pk(self.request.GET.get(name, "")) or 0
 
     def form_options(self) -> dict[str, Any]:
         answers, original = self.plan.answers, self.plan
@@ -94,10 +94,12 @@ class ConfirmMinutesImportView(ServiceFormView):
             self.request.session[self.session_key] = [*steps[-_UNDOS:], {} if how == "reset" else answers.as_json()]
         if not how:
             messages.info(self.request, "変更を反映しました。内容を確認してから、取り込んでください。")
-        line = row_number(about) if how in ("line", "edit") else form.cleaned_data["first"] or form.edited
+        line = parse_pk(about) if how in ("line", "edit") else form.cleaned_data["first"] or form.edited
         if not line:
-            return go_to(self.request, f"{self.request.path}?from={self._shown_from()}")
-        return go_to(self.request, f"{self.request.path}?{'edit' if how == 'edit' else 'line'}={line}#line-{line}")
+            return htmx_redirect(self.request, f"{self.request.path}?from={self._shown_from()}")
+        return htmx_redirect(
+            self.request, f"{self.request.path}?{'edit' if how == 'edit' else 'line'}={line}#line-{line}"
+        )
 
     def _shown_from(self) -> int:
         return self._asked_line("edit") or self._asked_line("line") or self._asked_line("from")
@@ -115,7 +117,7 @@ class ConfirmMinutesImportView(ServiceFormView):
             "sheet": Sheet(plan, self._shown_from(), form.data),
             "focus": self._asked_line("line"),
             "questions": alike(plan.questions()),
-            "notes": alike([doubt for doubt in plan.doubts if doubt.weight == Weight.NOTE]),
+            "notes": alike([doubt for doubt in plan.doubts if doubt.weight == Severity.NOTE]),
             "refusals": services.obstacles_of(plan, actor=self.user, add_members=True),
             "may_undo": len(self.steps) > 1,
         }

@@ -9,7 +9,6 @@ from django.views.decorators.http import require_GET
 
 from councils.meetings.views.steps import MeetingActionView, MeetingFormView, find_meeting
 from councils.minutes.absentees import absentees
-from councils.minutes.arrangement import arranged
 from councils.minutes.changes import minutes_changes
 from councils.minutes.excerpts import excerpt_for
 from councils.minutes.forms.minutes import (
@@ -17,21 +16,22 @@ from councils.minutes.forms.minutes import (
     ReturnMinutesForm,
     SettleMinutesForm,
 )
+from councils.minutes.ordering import arranged
 from councils.minutes.services import minutes as services
 from councils.minutes.services import utterances
 from councils.minutes.sheets import CODE
 from councils.minutes.views.minutes_editor import MINUTES, SECTION, sent_message
 from councils.models import Minutes, MinutesStatus, Utterance
 from nerima_core.common.municipality import localize
-from nerima_core.common.text import row_number
-from nerima_core.common.views import go_to
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect
 from nerima_core.dispatches.views.mixins import ask_approval
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
-from nerima_core.printing import imprint, output, pdf
-from nerima_core.printing.answering import answer_pdf
-from nerima_core.web.editing import ActionView
-from nerima_core.web.refusals import refuse_output
+from nerima_core.printing import document_info, output, pdf
+from nerima_core.printing.responses import pdf_response
+from nerima_core.web.error_handling import refuse_output
+from nerima_core.web.service_views import ActionView
 from nerima_core.web.sheets import sheet_pdf
 from nerima_core.web.word import sheet_word, word_response
 
@@ -42,8 +42,8 @@ def meeting_minutes(request: HttpRequest, pk: int) -> HttpResponse:
     meeting = find_meeting(request, SECTION, pk)
     minutes = Minutes.objects.filter(meeting=meeting).first()
     if minutes is not None and rules.may_on(request.user, "view_minutes", minutes):
-        return go_to(request, "view_minutes", pk=minutes.pk)
-    return go_to(request, "meeting_results", pk=meeting.pk)
+        return htmx_redirect(request, "view_minutes", pk=minutes.pk)
+    return htmx_redirect(request, "meeting_results", pk=meeting.pk)
 
 
 class BeginMinutesView(MeetingActionView):
@@ -62,10 +62,10 @@ def print_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
         return _refusal(request, minutes) or sheet_pdf(request, CODE, minutes, name)
 
     def printed(allow_missing: bool) -> bytes:
-        with imprint.using(day=minutes.settled_on):
+        with document_info.using(day=minutes.settled_on):
             return pdf.render(output.checked([excerpt], allow_missing=allow_missing), title=str(minutes))
 
-    return answer_pdf(request, printed, name=name, record=minutes, back=minutes.get_absolute_url())
+    return pdf_response(request, printed, name=name, record=minutes, back=minutes.get_absolute_url())
 
 
 @require_GET
@@ -103,7 +103,7 @@ class AddUtteranceView(MinutesFormView):
     @cached_property
     def after(self) -> Utterance | None:
         """The one that `?after=` names."""
-        return self.object.utterances.filter(is_removed=False, pk=row_number(self.request.GET.get("after", ""))).first()
+        return self.object.utterances.filter(is_removed=False, pk=parse_pk(self.request.GET.get("after", ""))).first()
 
     def get_explanation(self) -> str:
         after = self.after

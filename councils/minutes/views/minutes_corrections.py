@@ -5,8 +5,8 @@ from typing import Any
 from django.shortcuts import get_object_or_404
 
 from councils.minutes import editions
-from councils.minutes.cautions import cautions_of
 from councils.minutes.forms.minutes_corrections import EditNoteForm, NoteForm
+from councils.minutes.publication_warnings import cautions_of
 from councils.minutes.services import minutes_corrections as services
 from councils.minutes.services.minutes import PAPER_KIND
 from councils.minutes.views.minutes import MinutesFormView

@@ -14,27 +14,27 @@ from councils.meetings.notifications import reviewers
 from councils.meetings.sections import meeting_frame
 from councils.minutes import confidentiality, editions
 from councils.minutes.absentees import absentees
-from councils.minutes.arrangement import arranged
-from councils.minutes.cautions import cautions_of
 from councils.minutes.changes import minutes_changes
 from councils.minutes.closed_item_leaks import leak_warnings
-from councils.minutes.closed_items import misplaced_speech_warning
+from councils.minutes.closed_item_warnings import misplaced_speech_warning
 from councils.minutes.excerpts import excerpt_for
 from councils.minutes.forms.minutes_editor import MinutesEditorForm
-from councils.minutes.results import invented_lines
+from councils.minutes.legacy_lines import invented_lines
+from councils.minutes.ordering import arranged
+from councils.minutes.publication_warnings import cautions_of
 from councils.minutes.services import minutes as services
 from councils.minutes.services import minutes_editing
 from councils.minutes.services.utterances import move_utterance
 from councils.minutes.sheets import CODE
 from councils.models import Minutes, MinutesCorrection, MinutesStatus, Utterance
-from nerima_core.common.views import answer_form, go_to
+from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.dispatches.views.mixins import ask_approval
-from nerima_core.history import overwrites
+from nerima_core.history import lost_updates
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.models import User
-from nerima_core.web.refusals import refusals_as_message, refusals_in
-from nerima_core.web.second_presses import create_once
+from nerima_core.web.double_submit import create_once
+from nerima_core.web.error_handling import errors_to_form, errors_to_message
 from nerima_core.web.sheets import sheet_html
 
 SECTION = "meeting_minutes"
@@ -61,12 +61,12 @@ def save_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     minutes = rules.find(MINUTES, request.user, "save_minutes", pk=pk)
     form = MinutesEditorForm(request.POST, minutes=minutes, page=request.GET.get("page"))
     if form.is_valid():
-        with refusals_in(form):
+        with errors_to_form(form):
             save = partial(minutes_editing.save_minutes, minutes, actor=request.user, **form.arguments())
-            with overwrites.guard(request, lambda row, name: name == "explainer"):  # the form merges all else
+            with lost_updates.guard(request, lambda row, name: name == "explainer"):  # the form merges all else
                 added = create_once(request, save) if form.pasted.speeches else save()
             minutes.refresh_from_db()
-            return go_to(request, _go_on(request, form, added, has_doubts=_report(request, form, added)))
+            return htmx_redirect(request, _go_on(request, form, added, has_doubts=_report(request, form, added)))
     return _page(request, minutes, form)
 
 
@@ -100,7 +100,7 @@ def _go_on(request: SignedInRequest, form: MinutesEditorForm, added: list[Uttera
     here = minutes.get_absolute_url() + (f"?page={page.number}" if page.number > 1 else "")
     then, _, key = request.POST.get("then", "").partition("-")
     moved = next((row for row in page.object_list if str(row.pk) == key), None)
-    with refusals_as_message(request):
+    with errors_to_message(request):
         if then in ("up", "down") and moved and minutes.utterances.filter(pk=moved.pk, is_removed=False).exists():
             move_utterance(moved, up=then == "up", actor=request.user)
             return f"{here}#said-{moved.pk}"
@@ -152,7 +152,7 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
         if excerpt:
             context["discrepancies"] = []  # they name items
         context["unpublishable"] = services.publication_refusal(minutes.meeting) if is_settled else None
-        return answer_form(request, "councils/minutes.html", context, invalid=form is not None)
+        return render_form(request, "councils/minutes.html", context, invalid=form is not None)
     editor = form or MinutesEditorForm(minutes=minutes, page=request.GET.get("page"))
     if any(not line.item.is_public for line in editor.lines):
         context["misplaced_speech"] = misplaced_speech_warning(minutes)
@@ -162,4 +162,4 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
         "may_note": rules.may_on(request.user, "create_followup", minutes.meeting),
         "marks": services.marks_left(minutes),
     }
-    return answer_form(request, "councils/minutes_editor.html", context, invalid=form is not None)
+    return render_form(request, "councils/minutes_editor.html", context, invalid=form is not None)

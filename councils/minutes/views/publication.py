@@ -4,10 +4,10 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 
-from councils.minutes.cautions import cautions_of
+from councils.minutes.publication_warnings import cautions_of
 from councils.minutes.services import minutes as services
 from councils.minutes.views.minutes import MinutesFormView
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.dispatches.views.mixins import IssueMixin
 
 
@@ -27,7 +27,11 @@ class ConfirmPublicationView(IssueMixin, MinutesFormView):
 
     def _to_correction(self) -> HttpResponse | None:
         """A correction is approved and published with its note, which only its own page asks for."""
-        return go_to(self.request, "republish_minutes", pk=self.object.pk) if self.object.is_being_corrected else None
+        return (
+            htmx_redirect(self.request, "republish_minutes", pk=self.object.pk)
+            if self.object.is_being_corrected
+            else None
+        )
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"fragment": self.standing.kind.page(self.object, {}), "cautions": cautions_of(self.object)}

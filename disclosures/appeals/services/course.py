@@ -6,17 +6,17 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
-from disclosures.appeals import verdicts
+from disclosures.appeals import part_rulings
 from disclosures.appeals.agents import Agent
-from disclosures.appeals.decisions import in_force
+from disclosures.appeals.board_opinions import keep_report
+from disclosures.appeals.current_decision import decision_in_force
 from disclosures.appeals.notifications import notify_departments
-from disclosures.appeals.proceedings import last_day_of_hearing
-from disclosures.appeals.reports import keep_report
+from disclosures.appeals.part_rulings import Opened
+from disclosures.appeals.procedure_warnings import last_day_of_hearing
 from disclosures.appeals.rules import UPHOLDING, first_served, parties_of, why_consultation_is_needed
 from disclosures.appeals.services.parties import Person, add_party, list_parties, store_agent
 from disclosures.appeals.services.redecisions import discard_decision, draft_from_ruling, plan_decision
-from disclosures.appeals.verdicts import Opened
-from disclosures.cases.holders import Holders, Organ
+from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans
 from disclosures.cases.services.closing import resume_for_appeal
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import WrongDay, locked, locked_row, require_day
@@ -33,7 +33,7 @@ from disclosures.models import (
 from disclosures.requesters.services.people import move_requester
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic
@@ -61,7 +61,7 @@ def file_appeal(
     if filed_on < outcome.decided_on:
         raise ValidationError({"filed_on": "審査請求のあった日が、決定した日より前です。"})
     appellant = appellant or Person()
-    if not appellant.is_requester and not in_force(outcome, filed_on).discloses:
+    if not appellant.is_requester and not decision_in_force(outcome, filed_on).discloses:
         raise ValidationError({"who": "第三者の審査請求は、開示する決定について登録します。"})
     if appellant.is_requester and appellant.address.strip():
         move_requester(outcome.case, appellant.postcode, appellant.address, actor, "file_appeal")
@@ -96,7 +96,7 @@ def _file(
     appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor, action: str, agent: Agent | None
 ) -> Appeal:
     """Save a new appeal with its parties; the same one by the same person again gives the first one back."""
-    case, holders = appeal.case, Holders(appeal.case)
+    case, holders = appeal.case, ResponsibleOrgans(appeal.case)
     organs = holders.of_outcome(appeal.outcome) if appeal.outcome else holders.of_case()
     known = organs if appeal.outcome else holders.of_notices()
     if appeal.organ not in known and (appeal.organ is not None or len(organs) > 1):
@@ -166,10 +166,10 @@ def report_appeal(
     if row.consulted_on is None:
         raise DomainError("諮問した日が未登録です。先に諮問を登録してください。")
     require_day(row.case, "答申のあった日", reported_on, on)
-    conclusion = verdicts.conclusion_of(row, opened, conclusion, "conclusion")
+    conclusion = part_rulings.conclusion_of(row, opened, conclusion, "conclusion")
     values: dict[str, object] = {"reported_on": reported_on, "report_number": number, "report_conclusion": conclusion}
-    texts = {"report_summary": summary, verdicts.REPORTED: verdicts.as_text(opened)}
-    if (conclusion, opened) != (row.report_conclusion, verdicts.opened_in(row, verdicts.REPORTED)):
+    texts = {"report_summary": summary, part_rulings.REPORTED: part_rulings.as_text(opened)}
+    if (conclusion, opened) != (row.report_conclusion, part_rulings.opened_in(row, part_rulings.REPORTED)):
         discard_decision(row, actor, action)
         values |= without_draft(row)
     write(row, actor, action, values, texts)
@@ -203,16 +203,20 @@ def rule_appeal(
     if ruled_on is None and first_served(row) is None:
         raise ValidationError({"ruled_on": "裁決書を送付する相手がいないため、裁決した日を入力してください。"})
     _check_finding(row, ruling, finding)
-    verdicts.conclusion_of(row, opened, ruling, "ruling")
+    part_rulings.conclusion_of(row, opened, ruling, "ruling")
     if not departure_reason.strip() and (advised := _departure(row, ruling, opened)):
         message = f"答申の{advised}と異なる理由を入力してください（行政不服審査法第50条第1項）。"
         raise ValidationError({"departure_reason": message})
     values = without_draft(row) | {"draft_ruling": ruling, "inaction_finding": finding}
     if ruling in UPHOLDING and (first := row.filed_against or row.outcome) and first.is_replaced:
         values |= {"filed_against": first, "outcome": _replacement(first, ruled_on or on)}
-    texts = {"ruling_reason": reason, "departure_reason": departure_reason, verdicts.RULED: verdicts.as_text(opened)}
-    drafted = (row.draft_ruling, row.outcome, row.opened(verdicts.RULED))
-    outdates_decision = row.has_draft and drafted != (ruling, values["outcome"], texts[verdicts.RULED])
+    texts = {
+        "ruling_reason": reason,
+        "departure_reason": departure_reason,
+        part_rulings.RULED: part_rulings.as_text(opened),
+    }
+    drafted = (row.draft_ruling, row.outcome, row.opened(part_rulings.RULED))
+    outdates_decision = row.has_draft and drafted != (ruling, values["outcome"], texts[part_rulings.RULED])
     if ruled_on is None:
         write(row, actor, "rule_appeal", values, texts)
         if outdates_decision:
@@ -238,7 +242,7 @@ def _departure(appeal: Appeal, ruling: Ruling, opened: Opened | None) -> str:
     """What of the 答申 the ruling does not follow, in words; else empty."""
     if appeal.report_conclusion not in ("", ruling):
         return f"結論（{appeal.get_report_conclusion_display()}）"
-    advised = verdicts.opened_in(appeal, verdicts.REPORTED)
+    advised = part_rulings.opened_in(appeal, part_rulings.REPORTED)
     return "部分ごとの判断" if None not in (advised, opened) and advised != opened else ""
 
 
@@ -274,7 +278,7 @@ def withdraw_appeal(appeal: Appeal, *, ruled_on: date, on: date, actor: Actor, r
     discard_decision(row, actor, "withdraw_appeal")
     values = without_draft(row) | {"ruled_on": ruled_on, "ruling": Ruling.WITHDRAWN, "inaction_finding": ""}
     notify_departments(row, "について、審査請求が取り下げられました。", actor)
-    texts = {"ruling_reason": reason, "departure_reason": "", verdicts.RULED: ""}
+    texts = {"ruling_reason": reason, "departure_reason": "", part_rulings.RULED: ""}
     return write(row, actor, "withdraw_appeal", values, texts)
 
 
@@ -298,7 +302,7 @@ def require_needless(appeal: Appeal, told_on: date, on: date) -> None:
 def _replacement(outcome: Outcome, ruled_on: date) -> Outcome:
     """An appeal goes on against a decision as the office has changed it. Raises DomainError."""
     while outcome.is_replaced:
-        successor = in_force(outcome, ruled_on).successor
+        successor = decision_in_force(outcome, ruled_on).successor
         if outcome.awaits or successor is None or successor.kind in (OutcomeKind.REVOKED, *ENDINGS):
             raise DomainError("決定の見直しが、裁決の日までに完了していません。先に完了するか、取りやめてください。")
         outcome = successor

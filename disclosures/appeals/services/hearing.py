@@ -6,10 +6,10 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from disclosures.appeals.decisions import Part, documents_of, notice_of
-from disclosures.appeals.effect import deemed_served_on
-from disclosures.appeals.events import BY_THE_BOARD, EVENT_WORDS
-from disclosures.appeals.proceedings import last_of
+from disclosures.appeals.current_decision import DecryptedPart, documents_of, notice_of
+from disclosures.appeals.effective_dates import deemed_served_on
+from disclosures.appeals.event_labels import BY_THE_BOARD, EVENT_WORDS
+from disclosures.appeals.procedure_warnings import last_of
 from disclosures.appeals.rules import (
     FULL_GRANT_ONLY,
     ORDER_TOLD,
@@ -32,12 +32,12 @@ from disclosures.appeals.stays import (
 )
 from disclosures.cases.services.entries import enter, remove_row, write
 from disclosures.cases.services.rows import locked_row, require_day
-from disclosures.decisions import titles
+from disclosures.decisions import title_checks
 from disclosures.decisions.outcomes import REASONED
 from disclosures.models import Appeal, AppealEvent, EventKind, OutcomeKind
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 _WITH_DUE = (EventKind.ORDER, EventKind.PERIOD, EventKind.ORAL_SET)
 _FOLLOWS = {
@@ -227,7 +227,7 @@ def redecide_appeal(
     decided_on: date | None,
     on: date,
     actor: Actor,
-    withheld: Sequence[Part] = (),
+    withheld: Sequence[DecryptedPart] = (),
     reason: str = "",
     notified_on: date | None = None,
     checked_titles: Sequence[str] = (),
@@ -255,8 +255,8 @@ def redecide_appeal(
     elif notified_on:
         raise ValidationError({"decided_on": "通知書を別に作成したときは、決定した日も入力してください。"})
     was_silent = appeal.outcome is not None and appeal.outcome.kind == OutcomeKind.EXISTENCE_REFUSED
-    if titles.needs_check(kind, hides_titles=was_silent):
-        titles.require_checked(titles.untold_after(appeal, documents_of(appeal)), checked_titles)
+    if title_checks.needs_check(kind, hides_titles=was_silent):
+        title_checks.require_checked(title_checks.untold_after(appeal, documents_of(appeal)), checked_titles)
     store_parts(appeal, kind, withheld, actor, action)
     values = {"new_kind": kind, "new_decided_on": decided_on, "new_notified_on": notified_on}
     write(appeal, actor, action, values, {"new_reason": reason})

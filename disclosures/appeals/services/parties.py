@@ -15,7 +15,7 @@ from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.models import Appeal, AppealParty, PartyRole, ThirdParty
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @dataclass(frozen=True)

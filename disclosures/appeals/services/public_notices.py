@@ -5,20 +5,20 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from disclosures.appeals.effect import NOTICE_PERIOD, deemed_served_on, public_notice_of
+from disclosures.appeals.effective_dates import NOTICE_PERIOD, deemed_served_on, public_notice_of
 from disclosures.appeals.notices import owed
 from disclosures.appeals.rules import RULING_TOLD
 from disclosures.appeals.services.parties import notify_party
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.models import AppealEvent, AppealParty, EventKind, Letter, LetterKind
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Dispatch, Way
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.afterwards import record_sending
+from nerima_core.dispatches.services.after_issue import record_sending
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic
@@ -68,5 +68,5 @@ def _unserved(party: AppealParty, actor: Actor, action: str) -> AppealParty:
 
 
 def _dispatch_of(party: AppealParty) -> Dispatch | None:
-    letter = related_rows.last_issued(party.case, LetterKind.RULING, party=party)
+    letter = prefetches.last_issued(party.case, LetterKind.RULING, party=party)
     return Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).first() if letter else None

@@ -4,15 +4,15 @@ from collections.abc import Sequence
 
 from django.core.exceptions import ValidationError
 
-from disclosures.appeals.decisions import Part, documents_of, parts_after, parts_before
+from disclosures.appeals.current_decision import DecryptedPart, documents_of, parts_after, parts_before
+from disclosures.appeals.part_rulings import RULED, opened_in, parts_left
 from disclosures.appeals.rules import as_ruled, results_allowed
-from disclosures.appeals.verdicts import RULED, opened_in, parts_left
-from disclosures.cases.holders import Holders, is_outside_the_act
+from disclosures.cases.responsible_organs import ResponsibleOrgans, is_outside_the_act
 from disclosures.cases.services.entries import write
 from disclosures.decisions.services.documents import check_ground, grounds_of
 from disclosures.models import Appeal, NewWithholding, OutcomeKind, Ruling
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 def draft_from_ruling(appeal: Appeal, actor: Actor) -> None:
@@ -21,7 +21,7 @@ def draft_from_ruling(appeal: Appeal, actor: Actor) -> None:
         plan_decision(appeal, actor)
 
 
-def implied_decision(appeal: Appeal) -> tuple[OutcomeKind, list[Part]] | None:
+def implied_decision(appeal: Appeal) -> tuple[OutcomeKind, list[DecryptedPart]] | None:
     """Return the result and the withheld parts if the ruling, or its draft, leaves nothing to choose."""
     allowed = results_allowed(as_ruled(appeal))
     if not (opened := opened_in(appeal, RULED)):
@@ -53,7 +53,9 @@ def discard_decision(appeal: Appeal, actor: Actor, action: str) -> None:
         write(appeal, actor, action, {"new_kind": ""}, {"new_reason": ""})
 
 
-def store_parts(appeal: Appeal, kind: OutcomeKind, withheld: Sequence[Part], actor: Actor, action: str) -> None:
+def store_parts(
+    appeal: Appeal, kind: OutcomeKind, withheld: Sequence[DecryptedPart], actor: Actor, action: str
+) -> None:
     """In place of those that it has. Raises DomainError, ValidationError, before anything is written."""
     parts = [one._replace(part=one.part.strip(), reason=one.reason.strip()) for one in withheld]
     _check_parts(appeal, kind, parts)
@@ -65,7 +67,7 @@ def store_parts(appeal: Appeal, kind: OutcomeKind, withheld: Sequence[Part], act
             write(row, actor, action, {}, {"part": one.part, "reason": one.reason})
 
 
-def _check_parts(appeal: Appeal, kind: OutcomeKind, parts: list[Part]) -> None:
+def _check_parts(appeal: Appeal, kind: OutcomeKind, parts: list[DecryptedPart]) -> None:
     if kind == OutcomeKind.PARTIAL and not parts:
         raise ValidationError({"kind": "部分開示には、開示しない部分とその理由の入力が必要です。"})
     if parts and kind not in (OutcomeKind.PARTIAL, OutcomeKind.REFUSED):
@@ -76,7 +78,7 @@ def _check_parts(appeal: Appeal, kind: OutcomeKind, parts: list[Part]) -> None:
     if as_ruled(appeal).ruling == Ruling.PARTLY_UPHELD and is_same_kind and parts == parts_before(appeal):
         raise ValidationError("開示しない部分が、元の決定と同じです。裁決に従って、行を修正してください。")
     documents, known = documents_of(appeal), set(grounds_of(appeal.case))
-    is_outside = is_outside_the_act(appeal.case, Holders(appeal.case).of_appeal(appeal)[0])
+    is_outside = is_outside_the_act(appeal.case, ResponsibleOrgans(appeal.case).of_appeal(appeal)[0])
     for one in parts:
         if one.document not in documents and (documents or one.document is not None):
             raise ValidationError(f"「{one.part}」の文書は、この審査請求の対象ではありません。")

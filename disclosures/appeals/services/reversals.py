@@ -14,7 +14,7 @@ from disclosures.cases.services.rows import locked_row, settled_status
 from disclosures.models import Appeal, EventKind, LetterKind, RequestStatus
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 _ACTION = "undo_appeal_ruling"
 FOLLOWING = (

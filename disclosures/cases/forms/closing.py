@@ -3,10 +3,10 @@
 from django import forms
 
 from disclosures.cases.services.closing import MOST_YEARS
-from nerima_core.web.forms import CaseForm
+from nerima_core.web.forms import TwoColumnForm
 
 
-class CloseForm(CaseForm):
+class CloseForm(TwoColumnForm):
     """請求の終了."""
 
     retention_years = forms.IntegerField(
@@ -23,7 +23,7 @@ class CloseForm(CaseForm):
     )
 
 
-class EraseForm(CaseForm):
+class EraseForm(TwoColumnForm):
     """請求の消去."""
 
     is_understood = forms.BooleanField(label="消去した内容は復元できないことを確認した")

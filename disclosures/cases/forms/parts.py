@@ -5,12 +5,12 @@ from typing import Any
 
 from django import forms
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.decisions.services.documents import grounds_of
 from disclosures.models import DisclosureRequest, Phrase
 from nerima_core.common.wareki import format_date
-from nerima_core.web.forms import CaseForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, date_field, textarea_field
 
 
 def suggest_due(field: forms.Field, days: int, *, on: date, decide_by: date | None) -> None:
@@ -28,7 +28,7 @@ def suggest_due(field: forms.Field, days: int, *, on: date, decide_by: date | No
 def phrases_of(case: DisclosureRequest) -> list[Phrase]:
     """理由の文例 for the grounds of a request, in the order of the grounds."""
     rows = Phrase.objects.as_of(case.received_on).filter(ground__in=grounds_of(case)).select_related("ground")
-    return related_rows.once(case, "phrases", lambda: list(rows.order_by("ground__position", "position", "pk")))
+    return prefetches.once(case, "phrases", lambda: list(rows.order_by("ground__position", "position", "pk")))
 
 
 def amount_box(label: str, most: int = 9_999_999, **options: Any) -> forms.IntegerField:
@@ -37,18 +37,20 @@ def amount_box(label: str, most: int = 9_999_999, **options: Any) -> forms.Integ
     return forms.IntegerField(label=label, min_value=0, max_value=most, widget=box, **options)
 
 
-class DayForm(CaseForm):
+class DayForm(TwoColumnForm):
     """一つの日付: a step of which only the day is asked, under the name that its service takes."""
 
     def __init__(self, *args: Any, name: str, label: str, on: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields[name] = day_box(label, initial=on)
+        self.fields[name] = date_field(label, initial=on)
 
 
-class RemovalForm(CaseForm):
+class RemovalForm(TwoColumnForm):
     """取消しの理由; auditors read it in the trail."""
 
-    reason = text_box("取消しの理由", help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。")
+    reason = textarea_field(
+        "取消しの理由", help_text="変更履歴に残ります。氏名、住所、文書の件名は入力しないでください。"
+    )
 
 
 class RemoveActForm(RemovalForm):

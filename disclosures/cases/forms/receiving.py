@@ -15,15 +15,15 @@ from disclosures.kinds import RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, Intake, Method, ProofKind, RequesterKind
 from disclosures.requesters.forms import PersonFields
 from disclosures.requesters.services.people import PERSON, Proof
-from nerima_core.common.follow_ups import AskingSelect, with_rare_help
+from nerima_core.common.conditional_fields import AskingSelect, with_rare_help
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.rows import Column, RowsFormField
+from nerima_core.common.row_fields import Column, RowsFormField
 from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
-from nerima_core.organization.modules import is_on
-from nerima_core.web.conditional import ConditionalForm
-from nerima_core.web.forms import ReasonForm, day_box, text_box
+from nerima_core.organization.features import is_on
+from nerima_core.web.conditional_forms import ConditionalForm
+from nerima_core.web.forms import ReasonForm, date_field, textarea_field
 
 _RESIDENT = {"yes": True, "no": False}
 _CHOOSE = "選択してください"
@@ -43,7 +43,7 @@ class RequestForm(ConditionalForm):
     GROUP_HINTS = {"post": "郵送の請求には、本人確認書類のほかに、住民票の写し等も必要です。"}
     GROUP_AFTER = {"post": "proofs"}
 
-    received_on = day_box("請求のあった日")
+    received_on = date_field("請求のあった日")
     intake = forms.ChoiceField(label="受付の方法", choices=[("", _CHOOSE), *Intake.choices], widget=AskingSelect)
     requester_kind = with_rare_help(
         forms.ModelChoiceField(
@@ -58,27 +58,29 @@ class RequestForm(ConditionalForm):
         help_text="年度の統計に使用します。",
         choices=[("", _CHOOSE), ("yes", localize_lazy("区民")), ("no", localize_lazy("区民以外"))],
     )
-    subject = text_box("請求する個人情報の内容", 2, validators=[long_text], help_text="請求書のとおりに入力します。")
-    disclosed_on = day_box("開示を受けた日", required=False)
+    subject = textarea_field(
+        "請求する個人情報の内容", 2, validators=[long_text], help_text="請求書のとおりに入力します。"
+    )
+    disclosed_on = date_field("開示を受けた日", required=False)
     disclosure = EarlierRequestField(
         label="元の開示請求の番号",
         among={"kind": RequestKind.DISCLOSURE},
         help_text=localize_lazy("この区で受けた開示のとき。例：R6-12"),
     )
-    information = text_box(
+    information = textarea_field(
         "開示を受けた保有個人情報", 2, required=False, help_text="文書の件名など、情報を特定する事項です。"
     )
     wished_method = forms.ChoiceField(
         label="求める開示の実施の方法", required=False, choices=[("", "記載なし"), *Method.choices]
     )
-    wished_on = day_box("開示の実施を希望する日", required=False)
+    wished_on = date_field("開示の実施を希望する日", required=False)
     transferred_from = forms.CharField(
         label="移送元",
         required=False,
         max_length=100,
         help_text="期限は、移送元が受け付けた日から起算します。その日を「請求のあった日」に入力してください。",
     )
-    transferred_on = day_box("移送を受けた日", required=False)
+    transferred_on = date_field("移送を受けた日", required=False)
     is_exchange_record = forms.BooleanField(
         label="情報提供等記録（マイナンバーによる情報連携の記録）についての請求である", required=False
     )
@@ -238,7 +240,7 @@ class EditRequestForm(RequestForm):
 class RequestDayForm(ReasonForm):
     """請求のあった日の訂正."""
 
-    received_on = day_box("請求のあった日", help_text="年度が変わるときは、その年度の受付番号を付け直します。")
+    received_on = date_field("請求のあった日", help_text="年度が変わるときは、その年度の受付番号を付け直します。")
     field_order = ("received_on",)
 
 

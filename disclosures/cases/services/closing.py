@@ -7,9 +7,9 @@ from typing import NamedTuple
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from disclosures.appeals.decisions import in_force
+from disclosures.appeals.current_decision import decision_in_force
 from disclosures.appeals.stays import last_day_to_apply
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.entries import take_back, write
 from disclosures.cases.services.rows import locked, settled_status
@@ -22,12 +22,12 @@ from disclosures.execution.handovers import (
     told_disclosures,
 )
 from disclosures.models import DisclosureRequest, Handover, Outcome, RequestStatus
-from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.request_cache import request_cache_scope
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import UNDELIVERED, Status
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 MOST_YEARS = 100
 _RESUMING = "file_appeal"
@@ -51,7 +51,7 @@ class AwaitedExecution(NamedTuple):
         """Return whether the requester has asked for it, so that it cannot lapse."""
         if self.needs_no_application or present_application(self.outcome):
             return True
-        return not self.follows_ruling and any(row.returned_on for row in related_rows.of(self.outcome, "executions"))
+        return not self.follows_ruling and any(row.returned_on for row in prefetches.of(self.outcome, "executions"))
 
     def is_due(self, on: date) -> bool:
         """Whether the person may still come for it, which keeps the request from being closed."""
@@ -99,7 +99,7 @@ def _give_up(case: DisclosureRequest, reason: str, actor: Actor) -> None:
         write(Handover(case=case), actor, "close_request", values, {"reason": reason})
 
 
-@reading_once()
+@request_cache_scope()
 def unfinished(case: DisclosureRequest, on: date) -> list[str]:
     """What only the days tell: a disclosure that the person may still ask for, and letters that never went out."""
     begun = (some for some in told_disclosures(case) if not all(one.is_left for one in some))
@@ -114,7 +114,7 @@ def unfinished(case: DisclosureRequest, on: date) -> list[str]:
         found.append(f"{left}を交付していません（実施を登録するか、交付しない理由を入力して終了してください）")
     if case.fee_owed:
         found.append("未受領の手数料があります")
-    letters = related_rows.every(case, "letters")
+    letters = prefetches.every(case, "letters")
     if any(one.status == PaperStatus.DRAFT for one in letters):
         found.append("下書きのままの通知書等があります（発出するか、取りやめてください）")
     if any(one.stage in (Status.ISSUED, UNDELIVERED) for one in letters):
@@ -126,9 +126,9 @@ def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
     """The disclosures that were notified and not carried out for all their documents, those after a ruling last."""
     if case.lapsed_on is not None:
         return []
-    told, executed = [], related_rows.standing(case, "executions")
-    for outcome in related_rows.standing(case, "outcomes"):
-        if (decision := in_force(outcome)).discloses:
+    told, executed = [], prefetches.standing(case, "executions")
+    for outcome in prefetches.standing(case, "outcomes"):
+        if (decision := decision_in_force(outcome)).discloses:
             is_anew = decision.appeal is not None and decision.told_on is not None
             day = decision.told_on if is_anew else outcome.notified_on if outcome.kind in SHOWING else None
             if not day:
@@ -148,7 +148,7 @@ def owed_after_ruling(case: DisclosureRequest) -> list[AwaitedExecution]:
     return [
         one
         for one in awaited_executions(case)
-        if one.follows_ruling and (appeal := in_force(one.outcome).appeal) and appeal.ruled_on
+        if one.follows_ruling and (appeal := decision_in_force(one.outcome).appeal) and appeal.ruled_on
         if (case.closed_on or date.min) <= appeal.ruled_on
     ]
 

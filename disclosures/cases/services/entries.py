@@ -7,8 +7,8 @@ from django.db import transaction
 
 from disclosures.cases.services.rows import locked_row
 from disclosures.models import DisclosureRequest
-from nerima_core.history.keyed_texts import keyed_columns
-from nerima_core.history.writing import Actor
+from nerima_core.history.encrypted_texts import keyed_columns
+from nerima_core.history.write_context import Actor
 
 
 def write(row: Any, actor: Actor, action: str, values: Mapping[str, Any], texts: Mapping[str, str]) -> Any:

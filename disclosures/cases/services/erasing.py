@@ -17,15 +17,15 @@ from disclosures.models import DisclosureRequest, Erasure
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
 from disclosures.redaction import storage
 from disclosures.requesters.services import names, trail_texts
-from disclosures.requesters.services.spellings import Parts
+from disclosures.requesters.services.name_patterns import Parts
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.files.models import KeptPaper
+from nerima_core.history.encrypted_texts import is_clear
 from nerima_core.history.errors import DomainError
-from nerima_core.history.keyed_texts import is_clear
 from nerima_core.history.sealed import SealedField
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import saved_lists
 from nerima_core.signin import buffering
 from registry.disposal.models import DisposalItem
@@ -88,7 +88,7 @@ def erase(case: DisclosureRequest, *, on: date, actor: Actor, action: str) -> Di
 def discard_contents(case: DisclosureRequest, *, action: str, actor: Actor) -> list[str]:
     """What the destruction of the key does not reach, so before it; a line of the certificate for each kind."""
     items = storage.erase(case, action=action, actor=actor)
-    if kept := issued.discard_under(case.key, action=action, actor=actor, at=timezone.now()):
+    if kept := issued_pdfs.discard_under(case.key, action=action, actor=actor, at=timezone.now()):
         items.append(f"発出した通知書等のPDF　{len(kept)}件")
     return items + _forget_traces(case)
 
@@ -136,9 +136,9 @@ def _forget_traces(case: DisclosureRequest) -> list[str]:
 def _keep_certificate(erasure: Erasure, actor: Actor, *, is_one_of_many: bool) -> None:
     """A year's disposal erases hundreds of requests, so their PDFs are printed that night or on first download."""
     if is_one_of_many:
-        KeptPaper(sheet=SHEET, row=erasure.pk, title=str(erasure)).save_as(actor, action=issued.ACTION)
+        KeptPaper(sheet=SHEET, row=erasure.pk, title=str(erasure)).save_as(actor, action=issued_pdfs.ACTION)
     else:
-        issued.keep(SHEET, erasure, actor=actor)
+        issued_pdfs.keep(SHEET, erasure, actor=actor)
 
 
 def _sealed(case: DisclosureRequest) -> Iterator[tuple[str, list[str]]]:

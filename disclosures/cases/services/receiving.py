@@ -29,7 +29,7 @@ from nerima_core.common import fiscal_year, regime
 from nerima_core.common.wareki import format_date
 from nerima_core.history.casekeys import CaseKey, CaseKeyErased
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
 from nerima_core.organization.strike_outs import strike_out

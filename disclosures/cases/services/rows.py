@@ -8,7 +8,7 @@ from django.db.models import Min
 from disclosures.models import ENDINGS, DisclosureRequest, OutcomeKind, RequestStatus
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 

@@ -9,7 +9,7 @@ from typing import Any
 from disclosures.cases.services.erasing import SHEET
 from disclosures.models import Erasure
 from nerima_core.common.wareki import format_date
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.organization.municipality import signature
 from nerima_core.printing.sheets import Sheet, register
 
@@ -64,4 +64,4 @@ def register_erasure() -> None:
             part_labels={"certifier": "証明者", "issuer": "長の職名と氏名"},
         )
     )
-    issued.register(CODE, issued_on=lambda erasure: erasure.case.erased_on, numbers_unkept=True)
+    issued_pdfs.register(CODE, issued_on=lambda erasure: erasure.case.erased_on, numbers_unkept=True)

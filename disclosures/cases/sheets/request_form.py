@@ -7,14 +7,14 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from disclosures.cases.holders import Holders
+from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.kinds import ACT_BEGINS, RequestKind, kinds_on
 from disclosures.models import DisclosureRequest, LetterKind, Method
 from disclosures.requesters.services.people import look_at_requester
 from nerima_core.common import municipality
 from nerima_core.common.postcodes import with_postal_mark
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization.municipality import organ_name
 from nerima_core.printing import sheets
 from nerima_core.printing.cells import Filler
@@ -44,7 +44,7 @@ def values(case: DisclosureRequest) -> Mapping[str, Any]:
     """The boxes of the form by name, from a request whose person was opened (`open_person`)."""
     person = case.opened_person
     proofs = case.proofs.standing().select_related("kind")
-    organs = [organ for organ in Holders(case).of_case() if organ]
+    organs = [organ for organ in ResponsibleOrgans(case).of_case() if organ]
     return {
         "ward": municipality.current().name,
         "organ": "、".join(map(organ_name, organs)),

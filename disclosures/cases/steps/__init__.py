@@ -5,33 +5,33 @@ from dataclasses import replace
 from datetime import date
 
 from disclosures.appeals import steps as appeals
-from disclosures.cases.steps import afterwards, handling, handover
+from disclosures.cases.steps import after_decision, before_decision, handover
 from disclosures.cases.steps.codes import StepCode
-from disclosures.cases.steps.progress import Progress
-from disclosures.cases.steps.waits import with_work_first
+from disclosures.cases.steps.pending_events import with_work_first
+from disclosures.cases.steps.progress import RequestProgress
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import DisclosureRequest
 from disclosures.redaction import steps as redaction
 from disclosures.requesters.steps import own_wish
-from nerima_core.common.repeated_reads import reading_once
-from nerima_core.web.steps import Step, awaited
+from nerima_core.common.request_cache import request_cache_scope
+from nerima_core.web.steps import Step, blocking_step
 
 
-@reading_once()
+@request_cache_scope()
 def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, compares: bool = True) -> list[Step]:
     """In the order of the work; `may`: the actions that the reader has on this request. No step quotes sealed text."""
-    progress = Progress(case, may, today, compares)
-    recipients = list(afterwards.recipients(progress))
+    progress = RequestProgress(case, may, today, compares)
+    recipients = list(after_decision.recipients(progress))
     is_ruled = any(appeal.ruled_on for appeal in progress.appeals)
     steps = [
-        *handling.receipt(progress),
-        *handling.corrections(progress),
-        *handling.longer_term(progress),
-        *handling.search(progress),
-        *handling.third_parties(progress),
+        *before_decision.receipt(progress),
+        *before_decision.corrections(progress),
+        *before_decision.longer_term(progress),
+        *before_decision.search(progress),
+        *before_decision.third_parties(progress),
         *own_wish(progress),
-        *handling.decision(progress),
-        *afterwards.notices(progress),
+        *before_decision.decision(progress),
+        *after_decision.notices(progress),
         *redaction.copies(progress),
         *handover.execution(progress),
         *handover.fees(progress),
@@ -41,7 +41,7 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, comp
         *(recipients if is_ruled else []),
     ]
     steps = _without_early_reasons(steps)
-    steps += afterwards.closing(progress, is_next=awaited(steps) is None)
+    steps += after_decision.closing(progress, is_next=blocking_step(steps) is None)
     steps = handover.with_copies_in_sending(with_work_first(steps, today))
     count = OfficeDays().countdown
     return [replace(step, count=count) if step.due else step for step in steps]
@@ -49,7 +49,7 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, comp
 
 def _without_early_reasons(steps: list[Step]) -> list[Step]:
     """The decision need not say what it waits for while an earlier step shows that."""
-    first = awaited(steps)
+    first = blocking_step(steps)
     return [
         replace(step, note="") if step.code == StepCode.DECIDE and not step.button and step is not first else step
         for step in steps
@@ -58,12 +58,12 @@ def _without_early_reasons(steps: list[Step]) -> list[Step]:
 
 def steps_after_notice(case: DisclosureRequest, may: Collection[str], today: date) -> list[Step]:
     """Return only the steps that carry its decisions out, for a list of many requests."""
-    progress = Progress(case, may, today, compares=False)
+    progress = RequestProgress(case, may, today, compares=False)
     steps = [
         *redaction.copies(progress),
         *handover.execution(progress),
         *handover.fees(progress),
         *handover.execution_after_ruling(progress),
-        *afterwards.recipients(progress),
+        *after_decision.recipients(progress),
     ]
     return with_work_first(steps, today)

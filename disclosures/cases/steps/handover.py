@@ -3,22 +3,22 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from disclosures.appeals.decisions import first_told_on, in_force
+from disclosures.appeals.current_decision import decision_in_force, first_told_on
 from disclosures.appeals.rules import overturns
 from disclosures.appeals.stays import is_contested
 from disclosures.cases.steps.codes import StepCode
-from disclosures.cases.steps.progress import Progress, day_text
-from disclosures.cases.steps.waits import RequestWait
+from disclosures.cases.steps.pending_events import RequestWait
+from disclosures.cases.steps.progress import RequestProgress, day_text
 from disclosures.decisions.outcomes import SHOWING, draft_of, words_of
 from disclosures.decisions.services.deciding import is_held_by_nobody
-from disclosures.execution.accounts import Account, accounts_of
-from disclosures.execution.plans import REVIEW_AFTER, Plan, Stage
+from disclosures.execution.handover_plans import REVIEW_AFTER, Plan, Stage
+from disclosures.execution.payment_balances import Account, accounts_of
 from disclosures.execution.services.executing import CONTESTED, earliest, why_not_executable
 from disclosures.kinds import RequestKind
 from disclosures.models import AT_THE_COUNTER, Appeal, Execution, Method, PaymentKind
 from disclosures.redaction.handover import why_unchecked
-from disclosures.requesters.moves import has_moved_since
-from nerima_core.web.steps import Button, Link, Step
+from disclosures.requesters.address_changes import has_moved_since
+from nerima_core.web.steps import Button, Step, StepLink
 
 _TITLE = "開示の実施"
 _RULED_TITLE = f"裁決に基づく{_TITLE}"
@@ -39,12 +39,16 @@ _OBJECTION = RequestWait(
 )
 
 
-def execution(progress: Progress) -> Iterator[Step]:
+def execution(progress: RequestProgress) -> Iterator[Step]:
     """Yield a step for each handover before any ruling, and for each decision that is yet to be carried out."""
     case = progress.case
     if case.kind != RequestKind.DISCLOSURE:
         return
-    shown = [row for row in progress.outcomes if row.kind in SHOWING and not case.lapsed_on and in_force(row).discloses]
+    shown = [
+        row
+        for row in progress.outcomes
+        if row.kind in SHOWING and not case.lapsed_on and decision_in_force(row).discloses
+    ]
     yield from (_finished(_TITLE, row) for row in _delivered(progress) if not _rulings_before(progress, row))
     if plans := [plan for plan in progress.plans if not plan.follows_ruling]:
         yield from (_step(progress, _TITLE, plan) for plan in plans)
@@ -52,7 +56,7 @@ def execution(progress: Progress) -> Iterator[Step]:
         yield Step(_TITLE, code=StepCode.EXECUTE)
 
 
-def _may_disclose(progress: Progress) -> bool:
+def _may_disclose(progress: RequestProgress) -> bool:
     """Return whether the decision that is to come may show something."""
     if not progress.is_open:
         return False
@@ -60,7 +64,7 @@ def _may_disclose(progress: Progress) -> bool:
     return draft.kind in SHOWING if draft else not is_held_by_nobody(progress.case)
 
 
-def execution_after_ruling(progress: Progress) -> Iterator[Step]:
+def execution_after_ruling(progress: RequestProgress) -> Iterator[Step]:
     if not progress.appeals:
         return
     for row in _delivered(progress):
@@ -69,11 +73,11 @@ def execution_after_ruling(progress: Progress) -> Iterator[Step]:
     yield from (_step(progress, _RULED_TITLE, plan) for plan in progress.plans if plan.follows_ruling)
 
 
-def _delivered(progress: Progress) -> list[Execution]:
+def _delivered(progress: RequestProgress) -> list[Execution]:
     return [row for row in progress.rows("executions") if not row.returned_on]
 
 
-def _rulings_before(progress: Progress, row: Execution) -> list[Appeal]:
+def _rulings_before(progress: RequestProgress, row: Execution) -> list[Appeal]:
     """A handover on the very day of the filing counts as made before the appeal."""
     appeals = [appeal for appeal in progress.appeals if appeal.outcome_id in (None, row.outcome_id)]
     ruled = [appeal for appeal in appeals if appeal.ruled_on and appeal.ruled_on <= row.executed_on]
@@ -92,20 +96,20 @@ def with_copies_in_sending(steps: list[Step]) -> list[Step]:
     if not (present and copies and copies.button):
         return steps
     if present.code == StepCode.SEND:
-        links = [Link(copies.button.label, copies.button.url), *copies.links, *present.links]
+        links = [StepLink(copies.button.label, copies.button.url), *copies.links, *present.links]
         note = "先に写しを作成し、開示しない部分を墨塗りします。画面で墨塗りをするときは、原本を添付します。"
     else:
-        links = [*present.links, Link("画面で墨塗りをする", copies.button.url)]
+        links = [*present.links, StepLink("画面で墨塗りをする", copies.button.url)]
         note = "開示しない部分を墨塗りした写しを用意します。"
     merged = replace(present, note=present.note + note, links=links)
     return [merged if step is present else step for step in steps]
 
 
-def _with_query(links: list[Link], query: str) -> list[Link]:
-    return [Link(link.label, f"{link.url}?{query}") for link in links]
+def _with_query(links: list[StepLink], query: str) -> list[StepLink]:
+    return [StepLink(link.label, f"{link.url}?{query}") for link in links]
 
 
-def _step(progress: Progress, title: str, plan: Plan) -> Step:
+def _step(progress: RequestProgress, title: str, plan: Plan) -> Step:
     if len(progress.plans) > 1:
         title = f"{title}（{_subject(plan)}）"
     step = Step(title, code=StepCode.EXECUTE)
@@ -137,7 +141,7 @@ def _step(progress: Progress, title: str, plan: Plan) -> Step:
     return replace(step, wait=wait)
 
 
-def _posting(progress: Progress, plan: Plan, step: Step, other_events: list[Link]) -> Step:
+def _posting(progress: RequestProgress, plan: Plan, step: Step, other_events: list[StepLink]) -> Step:
     links = other_events
     if plan.letter:
         links = [*progress.links("宛名を印刷", "print_address", plan.letter.pk), *links]
@@ -147,7 +151,7 @@ def _posting(progress: Progress, plan: Plan, step: Step, other_events: list[Link
     return replace(step, title=title, code=StepCode.SEND, links=[*_receipt(progress, plan), *links])
 
 
-def _payment_wait(progress: Progress, plan: Plan, wait: RequestWait) -> RequestWait:
+def _payment_wait(progress: RequestProgress, plan: Plan, wait: RequestWait) -> RequestWait:
     """A requester who does not know the cost cannot pay, so until then it is the office's turn."""
     slip = progress.links("費用のお知らせを印刷", "print_cost_notice", plan.outcome.pk) if plan.unpaid else []
     if plan.is_cost_told is not False:
@@ -163,12 +167,12 @@ def _payment_wait(progress: Progress, plan: Plan, wait: RequestWait) -> RequestW
     )
 
 
-def _receipt(progress: Progress, plan: Plan) -> list[Link]:
+def _receipt(progress: RequestProgress, plan: Plan) -> list[StepLink]:
     receipts = [payment for payment in plan.account.payments if payment.kind == PaymentKind.RECEIVED]
     return progress.links("領収書を印刷", "print_receipt", receipts[-1].pk) if receipts else []
 
 
-def _objection_wait(progress: Progress, plan: Plan) -> RequestWait | None:
+def _objection_wait(progress: RequestProgress, plan: Plan) -> RequestWait | None:
     first_day = earliest(plan.outcome)
     # Only time may be lacking: a notice that is owed, or a stay, would still bar it afterwards.
     if first_day is None or why_not_executable(plan.outcome, max(first_day, progress.today) + REVIEW_AFTER):
@@ -178,7 +182,7 @@ def _objection_wait(progress: Progress, plan: Plan) -> RequestWait | None:
     return replace(_OBJECTION, facts=_facts(progress, plan), events=events)
 
 
-def _events(progress: Progress, plan: Plan) -> list[Link]:
+def _events(progress: RequestProgress, plan: Plan) -> list[StepLink]:
     """Return what can happen next, the expected event first."""
     key = plan.outcome.pk
     applied = progress.links("方法や日の申出があった", "record_application", key)
@@ -207,7 +211,7 @@ def _subject(plan: Plan) -> str:
     return f"{words_of(plan.outcome)}　{names}".strip()
 
 
-def _facts(progress: Progress, plan: Plan) -> list[tuple[str, str]]:
+def _facts(progress: RequestProgress, plan: Plan) -> list[tuple[str, str]]:
     if not progress.compares:  # a list shows none of them
         return []
     facts = [("対象", _subject(plan))] if len(progress.plans) > 1 else []
@@ -244,7 +248,7 @@ def _cost_text(plan: Plan) -> str:
     return f"{plan.cost:,}円{f'（{detail}）' if detail else ''}　{settled or '未納'}"
 
 
-def fees(progress: Progress) -> Iterator[Step]:
+def fees(progress: RequestProgress) -> Iterator[Step]:
     """Yield what is still to be paid for the request and for copies, and what was paid too much."""
     case = progress.case
     if case.fee_owed:
@@ -269,7 +273,7 @@ def fees(progress: Progress) -> Iterator[Step]:
             yield from _refund(progress, account)
 
 
-def _refund(progress: Progress, account: Account) -> Iterator[Step]:
+def _refund(progress: RequestProgress, account: Account) -> Iterator[Step]:
     """Money is left over only once no decision and no execution is to come."""
     is_awaited = any(plan.account.key == account.key for plan in progress.plans)
     if is_awaited or progress.is_open or not (first_told_on(account.outcome) or progress.case.lapsed_on):

@@ -8,11 +8,11 @@ from typing import Any
 
 from django.urls import reverse
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.services.closing import AwaitedExecution, awaited_executions
-from disclosures.deadlines.notices import ACTS, is_of_earlier_term
+from disclosures.deadlines.notice_dates import ACTS, is_of_earlier_term
 from disclosures.deadlines.renewals import renewals_of
-from disclosures.execution.plans import Plan, plans_of
+from disclosures.execution.handover_plans import Plan, plans_of
 from disclosures.letters.subjects import Subject, course_subjects
 from disclosures.models import DisclosureRequest, Letter, LetterKind, RequestStatus
 from nerima_core.common.wareki import format_date
@@ -20,7 +20,7 @@ from nerima_core.dispatches.models import UNDELIVERED, Status
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.steps import UNDER_WAY, paper_step
 from nerima_core.organization.municipality import organ_name
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.web.steps import Button, Step, StepLink
 
 TO_EDITOR = "edit"  # as `?then=`: the new draft opens at the desk
 
@@ -30,7 +30,7 @@ def day_text(day: date) -> str:
     return format_date(day, "weekday")
 
 
-class Progress:
+class RequestProgress:
     """How far a request has come."""
 
     def __init__(self, case: DisclosureRequest, may: Collection[str], today: date, compares: bool = True) -> None:
@@ -40,7 +40,7 @@ class Progress:
         self.is_closed = case.status == RequestStatus.CLOSED
         self.outcomes, self.appeals = self.rows("outcomes"), self.rows("appeals")
         self.letters: list[Letter] = [
-            one for one in related_rows.every(case, "letters") if one.stage not in (Status.DROPPED, Status.CANCELLED)
+            one for one in prefetches.every(case, "letters") if one.stage not in (Status.DROPPED, Status.CANCELLED)
         ]
         # Until then nothing can be disclosed, paid for or corrected, and no query needs to ask.
         self.has_outcome_or_appeal = bool(self.outcomes or self.appeals)
@@ -48,7 +48,7 @@ class Progress:
 
     def rows(self, name: str) -> list[Any]:
         """Those of a relation that are not revoked."""
-        return related_rows.standing(self.case, name)
+        return prefetches.standing(self.case, name)
 
     @cached_property
     def awaited(self) -> list[AwaitedExecution]:
@@ -63,9 +63,9 @@ class Progress:
         """None for a reader who may not."""
         return Button(label, self._url(action, *rows)) if action in self.may else None
 
-    def links(self, label: str, action: str, *rows: int) -> list[Link]:
+    def links(self, label: str, action: str, *rows: int) -> list[StepLink]:
         """One link, or none for a reader who may not."""
-        return [Link(label, self._url(action, *rows))] if action in self.may else []
+        return [StepLink(label, self._url(action, *rows))] if action in self.may else []
 
     def subjects(self, kind: LetterKind, **rows: object) -> list[Subject]:
         """The letters of a kind that can be written about these rows: one for each 実施機関."""
@@ -92,7 +92,7 @@ class Progress:
         paper_day: date | None = None,
         paper: str = "通知書",
         note: str = "",
-        links: Sequence[Link] = (),
+        links: Sequence[StepLink] = (),
     ) -> Step:
         """Done once the letter is sent or `told_on` is registered. `paper_day`: the day that it must bear."""
         title = f"{title}（{organ_name(subject.organ)}）" if subject.is_one_of_several else title
@@ -123,13 +123,13 @@ class Progress:
         url = f"{self._url('draft_letter')}?then={TO_EDITOR}"
         return replace(step, button=Button(f"{paper}を作成", url, post=True, fields=fields))
 
-    def _returned_links(self, letter: Letter, paper: str) -> list[Link]:
+    def _returned_links(self, letter: Letter, paper: str) -> list[StepLink]:
         links = [*self.links(f"返戻された{paper}", "view_letter", letter.pk)]
         if not letter.is_to_third_party and letter.kind != LetterKind.TRANSFER:
             edits = self.links("請求者の住所を編集", "look_at_requester")
-            links += [Link(link.label, f"{link.url}?for=edit") for link in edits]
+            links += [StepLink(link.label, f"{link.url}?for=edit") for link in edits]
         if "issue_letter" in self.may:
-            links.append(Link("再送しない（書類の取消し）", reverse("cancel_dispatch", args=[letter.dispatch_key])))
+            links.append(StepLink("再送しない（書類の取消し）", reverse("cancel_dispatch", args=[letter.dispatch_key])))
         return links
 
     def _under_way(self, step: Step, letter: Letter, paper: str) -> Step:

@@ -13,17 +13,17 @@ from disclosures.models import DisclosureRequest
 from disclosures.models.requests import AboutRequest
 from disclosures.requesters.services.people import note_reading
 from disclosures.requesters.views.guarding import ConfidentialMixin
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date
 from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 
 REQUESTS = DisclosureRequest.objects.select_related("key", "requester_kind", "disclosure")
 
 
-@read_once
+@request_cached
 def find_request(request: HttpRequest, action: str, pk: int) -> DisclosureRequest:
     """The request `pk` with its key. Http404 out of sight, NotPermitted when `action` is not theirs on it."""
     return find_open(request, REQUESTS.all(), action, pk)

@@ -1,4 +1,4 @@
-"""The panels of a request's page (disclosures.desk), and the actions that they offer."""
+"""The panels of a request's page (disclosures.case_page), and the actions that they offer."""
 
 from collections.abc import Callable, Sequence
 from typing import Any

@@ -6,18 +6,18 @@ from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.http import require_GET
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
+from disclosures.cases.closing_on_sending import close_if_finished, usual_years, years_field
 from disclosures.cases.forms.closing import CloseForm, EraseForm
-from disclosures.cases.last_letter import close_if_finished, usual_years, years_field
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services import closing, erasing
 from disclosures.cases.sheets.erasure import CODE
 from disclosures.cases.views.answering import RequestFormView, find_request
-from disclosures.execution.accounts import accounts_of
 from disclosures.execution.handovers import documents_left
+from disclosures.execution.payment_balances import accounts_of
 from disclosures.models import Erasure, Execution, Outcome, Payment
 from nerima_core.common.wareki import format_date
-from nerima_core.web.forms import ReasonForm, StepForm, text_box
+from nerima_core.web.forms import ReasonForm, StepForm, textarea_field
 from nerima_core.web.sheets import sheet_pdf
 
 Entry = Outcome | Execution | Payment
@@ -58,12 +58,12 @@ class CloseRequestView(RequestFormView):
     def get_form(self, form_class: object = None) -> CloseForm:
         """With the reason for the documents that are left."""
         form: CloseForm = super().get_form()
-        related_rows.prefetch([self.object])
+        prefetches.prefetch([self.object])
         if left := documents_left(self.object):
             awaited = closing.awaited_executions(self.object)
             lapsed = [one.apply_by for one in awaited if one.apply_by and not one.is_due(self.today)]
             is_lapsed = lapsed and len(lapsed) == len(awaited) and not self.object.executions.standing().exists()
-            form.fields["undelivered_reason"] = text_box(
+            form.fields["undelivered_reason"] = textarea_field(
                 f"{'、'.join(one.name for one in left)}を交付しない理由",
                 2,
                 initial=f"申出の期限（{format_date(max(lapsed))}）を経過したため" if is_lapsed else "",

@@ -11,15 +11,15 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils import timezone
 
-from disclosures.appeals.decisions import Decision, in_force
+from disclosures.appeals.current_decision import Decision, decision_in_force
 from disclosures.appeals.views import appeals_shown
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of
 from disclosures.deadlines.terms import execution_earliest
 from disclosures.decisions.earlier_answers import earlier_answers
 from disclosures.decisions.outcomes import wait_runs_from, words_of
+from disclosures.execution.copy_prices import handed_quantity
 from disclosures.execution.handovers import document_names
-from disclosures.execution.prices import handed_quantity
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services.third_parties import concerns, is_told, opponents
 from disclosures.models import ENDINGS, DisclosureRequest, Outcome, OutcomeKind, ThirdParty
@@ -83,7 +83,7 @@ class ShownThirdParty:
 
 def referrals_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """所管課への照会: to a department its own."""
-    rows, documents = related_rows.standing(case, "referrals"), related_rows.standing(case, "documents")
+    rows, documents = prefetches.standing(case, "referrals"), prefetches.standing(case, "documents")
     if not rules.may_on_all(request.user, "view_referral"):
         rows = list(
             rules.permitted(case.referrals.standing(), request.user, "view_referral").select_related("department")
@@ -99,33 +99,33 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
     """対象文書、決定、第三者、実施、審査請求、提供先, for whoever has `view_request_outcome`."""
     reads = rules.may(request.user, "decide_request")
     approves = rules.may(request.user, "view_letter")  # who reads the letter reads what it is about
-    documents = documents_shown(case, related_rows.standing(case, "documents"), reads=approves)
+    documents = documents_shown(case, prefetches.standing(case, "documents"), reads=approves)
     documents = documents if reads else [replace(one, url="") for one in documents]
     appeals = appeals_shown(case, reads=reads)
     outcomes = _outcomes(case, documents, reads=approves)
     third_parties = _third_parties(case, outcomes, reads=reads)
     # A third party's objection keeps a decision back (法第86条第3項).
     opposed = [wait_runs_from(outcome.row) for outcome in outcomes if opponents(outcome.row)]
-    correction, executions = corrected_on(case), related_rows.standing(case, "executions")
+    correction, executions = corrected_on(case), prefetches.standing(case, "executions")
     return {
         "documents": documents,
         "outcomes": outcomes,
         "third_parties": third_parties,
         "executions": [(row, opened(row, "tracking_number", reads=reads), handed_quantity(row)) for row in executions],
-        "applications": related_rows.standing(case, "applications"),
-        "payments": related_rows.standing(case, "payments"),
+        "applications": prefetches.standing(case, "applications"),
+        "payments": prefetches.standing(case, "payments"),
         "handovers": _handovers(case, reads=reads) if outcomes and documents else [],
         "earliest": execution_earliest(policy_of(case), max(opposed)) if opposed else None,
         "appeals": appeals,
         "correction": correction,
-        "recipients": related_rows.standing(case, "recipient_notices") if correction else [],
+        "recipients": prefetches.standing(case, "recipient_notices") if correction else [],
     }
 
 
 def _handovers(case: DisclosureRequest, *, reads: bool) -> list[tuple[int | None, str, str]]:
     """The key of the execution, the document's name, and the reason of one that was given up."""
     names = {document.pk: name for document, name in document_names(case).items()}
-    rows = [one for one in related_rows.standing(case, "handovers") if one.document_id in names]
+    rows = [one for one in prefetches.standing(case, "handovers") if one.document_id in names]
     rows = [one for one in rows if not (one.execution and one.execution.is_removed)]
     return [(row.execution_id, names[row.document_id], opened(row, "reason", reads=reads)) for row in rows]
 
@@ -140,7 +140,7 @@ def _outcomes(case: DisclosureRequest, documents: Iterable[Any], *, reads: bool)
     for one in documents:
         if one.outcome is not None:
             numbers.setdefault(one.outcome.pk, []).append(one.number)
-    rows, ends = related_rows.standing(case, "outcomes"), deadline_of(case)
+    rows, ends = prefetches.standing(case, "outcomes"), deadline_of(case)
     first = min(rows, key=lambda row: row.decided_on, default=None)
     return [
         ShownOutcome(
@@ -154,7 +154,7 @@ def _outcomes(case: DisclosureRequest, documents: Iterable[Any], *, reads: bool)
             days=(row.decided_on - case.received_on).days,
             is_late=_is_late(row, ends.part_by if row == first else None, ends.day),
             documents=numbers.get(row.pk, []),
-            in_force=in_force(row),
+            in_force=decision_in_force(row),
             revision_reason=opened(row, "revision_reason", reads=reads),
             former_documents=documents_shown(case, row.documents.exclude(current=None), reads=reads)
             if row.is_replaced
@@ -177,5 +177,5 @@ def _third_parties(case: DisclosureRequest, outcomes: Iterable[ShownOutcome], *,
             is_to_tell=bool(row.opposes)
             and any(concerns(row, one.row) and not is_told(row, one.row) for one in outcomes),
         )
-        for number, row in enumerate(related_rows.standing(case, "third_parties"), start=1)
+        for number, row in enumerate(prefetches.standing(case, "third_parties"), start=1)
     ]

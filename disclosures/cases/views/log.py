@@ -13,7 +13,7 @@ from disclosures.cases import narrowing
 from disclosures.cases.numbers import read
 from disclosures.cases.open_points import WAITS, with_waits
 from disclosures.cases.views.number_columns import number_options
-from disclosures.deadlines.notices import deadline_runs
+from disclosures.deadlines.notice_dates import deadline_runs
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.kinds import RequestKind
@@ -23,7 +23,7 @@ from nerima_core.common.expressions import FirstDayOfFiscalYear
 from nerima_core.common.paging import ListPage, page_of
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
-from nerima_core.web.columns import Column, Kind, days_left_column, extra_column, field_columns, state_column
+from nerima_core.web.columns import Column, ColumnKind, days_left_column, extra_column, field_columns, state_column
 from nerima_core.web.filters import LinkFilter, ParameterFilter, SearchFilter, SelectFilter, YearParameter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
@@ -60,9 +60,9 @@ def _execution_columns() -> list[Column]:
     last = executions.filter(returned_on=None).order_by("-executed_on", "-pk")[:1]
     fees = executions.order_by().values("case").annotate(total=Sum("fee")).values("total")
     return [
-        extra_column("開示を実施した日", Subquery(last.values("executed_on")), Kind.DATE),
-        extra_column("実施の方法", Subquery(last.values("method")), Kind.CHOICE, choices=dict(Method.choices)),
-        extra_column("費用（円）", Subquery(fees), Kind.NUMBER),
+        extra_column("開示を実施した日", Subquery(last.values("executed_on")), ColumnKind.DATE),
+        extra_column("実施の方法", Subquery(last.values("method")), ColumnKind.CHOICE, choices=dict(Method.choices)),
+        extra_column("費用（円）", Subquery(fees), ColumnKind.NUMBER),
     ]
 
 
@@ -91,11 +91,11 @@ class RequestListView(ListView):
             Column("種類", "get_kind_display", "nowrap"),
             Column("請求のあった日", "received_on", "nowrap"),
             replace(state_column(css="nowrap", expression=_STATE, choices=_STATES), export_value=_released_state),
-            Column("未了の事項", _waits, "nowrap", export_label="待っていること", plain=_waits, kind=Kind.TEXT),
+            Column("未了の事項", _waits, "nowrap", export_label="待っていること", plain=_waits, kind=ColumnKind.TEXT),
             Column("決定の期限", "due_on", "nowrap"),
             days_left_column("残り", self.running_until, self.day, OfficeDays().countdown),
-            Column("期限の根拠", _basis, "nowrap", plain=_basis, kind=Kind.TEXT),
-            extra_column("年度", FirstDayOfFiscalYear("fiscal_year"), Kind.YEAR),
+            Column("期限の根拠", _basis, "nowrap", plain=_basis, kind=ColumnKind.TEXT),
+            extra_column("年度", FirstDayOfFiscalYear("fiscal_year"), ColumnKind.YEAR),
             *field_columns(DisclosureRequest, "requester_kind", "intake"),
             *(_execution_columns() if rules.may(self.user, "view_request_outcome") else []),
         ]

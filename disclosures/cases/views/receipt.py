@@ -5,8 +5,8 @@ from typing import Any
 
 from django.http import HttpRequest
 
-from disclosures.cases import related_rows, special_rules
-from disclosures.cases.holders import Holders
+from disclosures.cases import prefetches, special_rules
+from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.cases.services.erasing import erasable_from
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import last_after_disclosure
@@ -22,10 +22,10 @@ def receipt_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, An
     return {
         "subject": case.opened("subject") if reads else "",
         "information": case.opened("information") if reads else "",
-        "special_notes": special_rules.notes(case, Holders(case).bodies()) if decides else [],
+        "special_notes": special_rules.notes(case, ResponsibleOrgans(case).bodies()) if decides else [],
         "has_fee": case.request_fee is not None or (case.closed_on is None and scheduled_fee(case) > 0),
         "waiver_reason": case.opened("waiver_reason") if reads else "",
-        "proofs": related_rows.standing(case, "proofs"),
+        "proofs": prefetches.standing(case, "proofs"),
         "late_after": _late_after(case),
         "erasable_from": erasable_from(case),
     }

@@ -10,7 +10,7 @@ from django.shortcuts import render
 
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.forms.receiving import EditRequestForm, ReceiveRequestForm, RequestDayForm
-from disclosures.cases.forms.repeating import RepeatRequestForm
+from disclosures.cases.forms.repeat_requests import RepeatRequestForm
 from disclosures.cases.services import receiving as services
 from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.deadlines.terms import TooLongAfterDisclosure

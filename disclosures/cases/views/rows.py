@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.forms.parts import DayForm, RemovalForm
 from disclosures.cases.services.entries import remove_row
 from disclosures.cases.views.answering import RequestFormView, row_of
@@ -14,7 +14,7 @@ class RowFormView(RequestFormView):
     rows: str
 
     def get_object(self) -> Any:
-        return row_of(related_rows.standing(super().get_object(), self.rows), self.kwargs["row"])
+        return row_of(prefetches.standing(super().get_object(), self.rows), self.kwargs["row"])
 
     @property
     def subject(self) -> Any:

@@ -6,7 +6,7 @@ from django import forms
 
 from disclosures.models import DisclosureRequest
 from nerima_core.common.validators import long_text
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field
 
 
 def sending_field() -> forms.TypedChoiceField:
@@ -21,12 +21,12 @@ def sending_field() -> forms.TypedChoiceField:
     )
 
 
-class RescheduleForm(CaseForm):
+class RescheduleForm(TwoColumnForm):
     """期限・送付日の登録 of an unsent 補正 or 意見照会."""
 
     sends_later = sending_field()
-    asked_on = day_box("通知の日")
-    due_on = day_box("期限", help_text="送付する日から、相当の期間を定めます。")
+    asked_on = date_field("通知の日")
+    due_on = date_field("期限", help_text="送付する日から、相当の期間を定めます。")
 
 
 class RenewCorrectionForm(RescheduleForm):
@@ -39,21 +39,21 @@ class RenewCorrectionForm(RescheduleForm):
     )
 
 
-class AskCorrectionForm(CaseForm):
+class AskCorrectionForm(TwoColumnForm):
     """補正を求める."""
 
     sends_later = sending_field()
-    asked_on = day_box("補正を求めた日", help_text="この日から補正された日までの日数は、決定の期間に算入しません。")
-    due_on = day_box("補正の期限", required=False)
-    text = text_box("補正を求める内容", 4)
+    asked_on = date_field("補正を求めた日", help_text="この日から補正された日までの日数は、決定の期間に算入しません。")
+    due_on = date_field("補正の期限", required=False)
+    text = textarea_field("補正を求める内容", 4)
     optional_notes = {"due_on": "通知書を発出するときは必須"}
 
 
-class SettleCorrectionForm(CaseForm):
+class SettleCorrectionForm(TwoColumnForm):
     """補正の完了."""
 
-    corrected_on = day_box("補正された日")
-    wording = text_box(
+    corrected_on = date_field("補正された日")
+    wording = textarea_field(
         "補正後の請求の内容",
         4,
         required=False,
@@ -63,7 +63,7 @@ class SettleCorrectionForm(CaseForm):
     optional_notes = {"wording": "請求の内容が補正されたとき"}
 
 
-class _TermForm(LockedForm):
+class _TermForm(TwoColumnLockForm):
     """A form about columns of the request itself."""
 
     sends_later = sending_field()
@@ -78,31 +78,31 @@ class _TermForm(LockedForm):
 class ExtendForm(_TermForm):
     """決定の期限の延長."""
 
-    extended_on = day_box("延長を通知した日", help_text="期限までに通知します。")
+    extended_on = date_field("延長を通知した日", help_text="期限までに通知します。")
     extension_days = forms.IntegerField(
         label="延長する日数",
         widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
         help_text="期限の方針の日数を上限に、この請求に必要な日数にします。",
     )
-    extension_reason = text_box("延長の理由", help_text="氏名は入力しないでください。")
+    extension_reason = textarea_field("延長の理由", help_text="氏名は入力しないでください。")
 
 
-class ExtendAgainForm(LockedForm):
+class ExtendAgainForm(TwoColumnLockForm):
     """決定の期限の再延長."""
 
     sends_later = sending_field()
-    extended_on = day_box("再延長を通知した日", help_text="延長後の期限までに通知します。")
+    extended_on = date_field("再延長を通知した日", help_text="延長後の期限までに通知します。")
     days = forms.IntegerField(
         label="さらに延長する日数",
         min_value=1,
         widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
     )
-    reason = text_box("再延長の理由", help_text="氏名は入力しないでください。")
+    reason = textarea_field("再延長の理由", help_text="氏名は入力しないでください。")
 
 
 class MassForm(_TermForm):
     """期限の特例の通知."""
 
-    mass_notified_on = day_box("期限の特例を通知した日", help_text="期限までに通知します。")
-    rest_by = day_box("残りの期限", help_text="相当の部分の決定後、残りの部分を決定する期限です。")
-    mass_reason = text_box("期限の特例の理由", help_text="氏名は入力しないでください。")
+    mass_notified_on = date_field("期限の特例を通知した日", help_text="期限までに通知します。")
+    rest_by = date_field("残りの期限", help_text="相当の部分の決定後、残りの部分を決定する期限です。")
+    mass_reason = textarea_field("期限の特例の理由", help_text="氏名は入力しないでください。")

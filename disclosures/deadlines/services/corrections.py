@@ -10,7 +10,7 @@ from disclosures.deadlines.services.deadlines import deadline_of, save_recounted
 from disclosures.deadlines.terms import WrongTerm
 from disclosures.models import DisclosureRequest, RequestCorrection
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic

@@ -4,20 +4,20 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Any
 
-from disclosures.cases import related_rows
-from disclosures.deadlines.notices import left_on, open_part_by
+from disclosures.cases import prefetches
+from disclosures.deadlines.notice_dates import left_on, open_part_by
 from disclosures.deadlines.terms import Correction, Deadline, Facts, MassNotice, decision_deadline
 from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, TermPolicy
 from nerima_core.history import side_effects
 from nerima_core.history.periods import in_force
-from nerima_core.history.writing import SYSTEM, Actor, current_write
+from nerima_core.history.write_context import SYSTEM, Actor, current_write
 
 
 def policy_of(case: DisclosureRequest) -> TermPolicy:
     """期限の方針 of the day on which the request was received. Raises DomainError."""
-    return related_rows.once(case, "policy", lambda: TermPolicy.objects.of(RequestKind(case.kind), case.received_on))
+    return prefetches.once(case, "policy", lambda: TermPolicy.objects.of(RequestKind(case.kind), case.received_on))
 
 
 def prefetch_policies(cases: Sequence[DisclosureRequest]) -> None:
@@ -64,7 +64,7 @@ def _facts(
 
 
 def _corrections(case: DisclosureRequest) -> list[Correction]:
-    rows = related_rows.standing(case, "corrections") if case.pk else []
+    rows = prefetches.standing(case, "corrections") if case.pk else []
     return [Correction(day, row.corrected_on) for row in rows if (day := left_on(row, "asked_on"))]
 
 

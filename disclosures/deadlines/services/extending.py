@@ -5,15 +5,15 @@ from datetime import date
 from django.db import transaction
 
 from disclosures.cases.services.rows import WrongDay, locked, require_day
-from disclosures.deadlines.notices import left_on
+from disclosures.deadlines.notice_dates import left_on
 from disclosures.deadlines.services.deadlines import policy_of, recount
-from disclosures.deadlines.services.notices import enter_term
+from disclosures.deadlines.services.notice_dates import enter_term
 from disclosures.deadlines.terms import WrongExtensionDays
 from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.models import DisclosureRequest, LetterKind
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic

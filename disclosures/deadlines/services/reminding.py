@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization import rules
 from nerima_core.web.tasks import reminders
 

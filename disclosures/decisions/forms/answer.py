@@ -12,7 +12,7 @@ from django.forms.boundfield import BoundField
 from django.http import QueryDict
 from django.utils import timezone
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.decisions.answer_drafts import KeptFile, Upload, answer_draft_of
 from disclosures.decisions.forms.documents import sheet_count
 from disclosures.decisions.forms.withholding import GroundChoices
@@ -21,15 +21,15 @@ from disclosures.decisions.services.documents import Found, Held, parts_of
 from disclosures.kinds import RequestKind
 from disclosures.models import Document, Referral
 from disclosures.redaction.storage import MOST_BYTES
-from nerima_core.common.follow_ups import AskingRadios, AskingSelect, keep_in_view_once_typed
+from nerima_core.common.conditional_fields import AskingRadios, AskingSelect, keep_in_view_once_typed
 from nerima_core.common.municipality import localize, localize_lazy
 from nerima_core.common.regime import Regime
-from nerima_core.common.rows import MOST_CHARACTERS, MOST_ROWS
-from nerima_core.files.blackout.originals import page_sizes
+from nerima_core.common.row_fields import MOST_CHARACTERS, MOST_ROWS
 from nerima_core.files.errors import FileRefused, TooLarge
+from nerima_core.files.redaction_engine.originals import page_sizes
 from nerima_core.files.services import plain_name
-from nerima_core.printing.prose.filling import TO_FILL
-from nerima_core.web.forms import CaseForm, text_box
+from nerima_core.printing.prose.placeholders import TO_FILL
+from nerima_core.web.forms import TwoColumnForm, textarea_field
 
 DRAFT_BUTTON = "draft"
 _SPARE_ROWS = 4  # that 「…を追加」 can give without a script; 一時保存 offers more
@@ -85,12 +85,14 @@ class DocumentRow(FieldRow):
     attached: list[str]
 
 
-class AnswerForm(CaseForm):
+class AnswerForm(TwoColumnForm):
     """The fields have names such as document-1-title and document-1-part-2-reason. 一時保存 requires none."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
-    absent_reason = text_box("保有していない理由", 2, required=False, help_text="例：保存期間が経過し、廃棄したため。")
-    opinion = text_box(
+    absent_reason = textarea_field(
+        "保有していない理由", 2, required=False, help_text="例：保存期間が経過し、廃棄したため。"
+    )
+    opinion = textarea_field(
         localize_lazy("情報公開課への意見"),
         2,
         required=False,
@@ -245,7 +247,7 @@ class AnswerForm(CaseForm):
                 "absent_reason",
                 "保有しているときは、空欄にしてください。一部がないことは、意見に入力します。",
             )
-        if len(numbers) > MOST_ROWS + len(related_rows.standing(self.referral.case, "documents")):
+        if len(numbers) > MOST_ROWS + len(prefetches.standing(self.referral.case, "documents")):
             self.add_error(None, f"一度に追加できる文書は、{MOST_ROWS}件までです。")
         for number in numbers or list(self.part_numbers)[:1]:
             given["found"][number] = self._found(number)
@@ -396,7 +398,7 @@ def _purpose_choices(purposes: Iterable[RegisteredPurpose]) -> list[tuple[str, A
 
 
 def _documents_of(referral: Referral) -> list[Document]:
-    return [row for row in related_rows.standing(referral.case, "documents") if row.referral_id == referral.pk]
+    return [row for row in prefetches.standing(referral.case, "documents") if row.referral_id == referral.pk]
 
 
 def _attached_by_title(referral: Referral) -> dict[str, list[str]]:
@@ -404,7 +406,7 @@ def _attached_by_title(referral: Referral) -> dict[str, list[str]]:
     if not titles:
         return {}
     names: dict[str, list[str]] = {}
-    for original in related_rows.standing(referral.case, "originals"):
+    for original in prefetches.standing(referral.case, "originals"):
         if original.document_id in titles:
             names.setdefault(titles[original.document_id], []).append(original.opened("name"))
     return names

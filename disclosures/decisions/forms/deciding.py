@@ -7,7 +7,7 @@ from typing import Any
 
 from django import forms
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.forms.parts import RemoveActForm, phrases_of
 from disclosures.cases.special_rules import is_barred
 from disclosures.decisions.forms.titles import CheckedTitlesField
@@ -15,7 +15,7 @@ from disclosures.decisions.outcomes import REASONED, SHOWING, WITHHOLDING, outco
 from disclosures.decisions.services.deciding import Particulars, Scope
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, grounds_of, parts_of, undecided_rows
 from disclosures.kinds import RequestKind
-from disclosures.letters.reasons import phrase_for, worded
+from disclosures.letters.refusal_reasons import phrase_for, worded
 from disclosures.models import (
     DisclosureRequest,
     LetterKind,
@@ -26,25 +26,25 @@ from disclosures.models import (
     SpecialBasis,
     Unheard,
 )
-from nerima_core.common.follow_ups import AskingRadios, AskingSelect
+from nerima_core.common.conditional_fields import AskingRadios, AskingSelect
 from nerima_core.common.regime import Regime
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Department, DepartmentKind
-from nerima_core.web.conditional import ConditionalForm
-from nerima_core.web.forms import CaseForm, Section, day_box, text_box
+from nerima_core.web.conditional_forms import ConditionalForm
+from nerima_core.web.forms import Section, TwoColumnForm, date_field, textarea_field
 
 _PART_HELP = "文書の単位で区分できないときに入力します。請求の全部が対象のときは、文書を選択せず、空欄にします。"
 ABSENT_FIELDS = ("absent_part", "absent_reason")
 ABSENT_SECTION = ("一部を保有していないとき（廃棄済み、未作成など）", ABSENT_FIELDS)
 
 
-class ScopeForm(CaseForm):
+class ScopeForm(TwoColumnForm):
     """決定の対象: some of the documents, or a part in words."""
 
     documents = forms.MultipleChoiceField(
         label="対象の文書", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
     )
-    part = text_box("対象の部分", 2, required=False, help_text=_PART_HELP)
+    part = textarea_field("対象の部分", 2, required=False, help_text=_PART_HELP)
     optional_notes = {"documents": "未選択のときは全部", "part": "一部のみのとき"}
 
     def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:
@@ -66,11 +66,11 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
 
     kind = forms.ChoiceField(label="決定", widget=AskingRadios, choices=[])
     phrase = forms.ChoiceField(label="理由の文例", required=False, choices=[])
-    reason = text_box(
+    reason = textarea_field(
         "理由", required=False, help_text="この請求の具体的な事実を入力します。文例に続けて通知書に記載されます。"
     )
-    absent_part = text_box("保有していない部分", 2, required=False, help_text="例：令和3年度以前の申請書")
-    absent_reason = text_box(
+    absent_part = textarea_field("保有していない部分", 2, required=False, help_text="例：令和3年度以前の申請書")
+    absent_reason = textarea_field(
         "保有していない理由", 2, required=False, help_text="部分開示または不開示の通知書に、不存在として記載されます。"
     )
     names_titles = forms.BooleanField(
@@ -79,7 +79,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         help_text="件名や枚数から不開示情報が分からないことを確認して、選択します。",
     )
     checked_titles = CheckedTitlesField()
-    decided_on = day_box("決定した日")
+    decided_on = date_field("決定した日")
     leaves_rest = forms.BooleanField(label="残りの部分は後日決定する", required=False)
     is_as_wished = forms.TypedChoiceField(
         label="請求者の希望どおりの実施",
@@ -107,7 +107,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         label="意見照会をしない理由", required=False, choices=[("", "照会した"), *Unheard.choices]
     )
     transferred_to = forms.CharField(label="移送先", required=False, max_length=100, help_text="例：○○県知事")
-    conferred_on = day_box("移送の協議をした日", required=False)
+    conferred_on = date_field("移送の協議をした日", required=False)
     field_order = ("kind", "documents", "part", "leaves_rest", "phrase", "reason", "decided_on")
 
     GROUPS: tuple[tuple[str, str, tuple[str, ...]], ...] = (
@@ -187,7 +187,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
 
     def _shows_absent_part(self) -> bool:
         """The part that is not held is in view once it is typed, or when only some departments hold anything."""
-        answers = {referral.is_held for referral in related_rows.standing(self.case, "referrals")}
+        answers = {referral.is_held for referral in prefetches.standing(self.case, "referrals")}
         fields = [self[name] for name in ABSENT_FIELDS if name in self.fields]
         return any(field.value() or field.errors for field in fields) or answers >= {True, False}
 
@@ -241,7 +241,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         }
 
 
-class ReviseOutcomeForm(CaseForm):
+class ReviseOutcomeForm(TwoColumnForm):
     """決定の見直し."""
 
     revision = forms.ChoiceField(
@@ -253,8 +253,8 @@ class ReviseOutcomeForm(CaseForm):
             (Revision.REVOCATION, "職権取消し（先に取消しを通知し、後日改めて決定する）"),
         ],
     )
-    revision_reason = text_box("理由", help_text="何を、なぜ改めるかを入力します。通知書に記載されます。")
-    decided_on = day_box("職権取消しを決定した日", required=False, help_text="空欄のときは本日です。")
+    revision_reason = textarea_field("理由", help_text="何を、なぜ改めるかを入力します。通知書に記載されます。")
+    decided_on = date_field("職権取消しを決定した日", required=False, help_text="空欄のときは本日です。")
     optional_notes = {"decided_on": "職権取消しのとき"}
 
 
@@ -273,8 +273,8 @@ class RemoveOutcomeForm(RemoveActForm):
 class WithdrawRequestForm(ScopeForm):
     """取下げ of the request, or of a part."""
 
-    withdrawn_on = day_box("取り下げた日")
-    remaining = text_box(
+    withdrawn_on = date_field("取り下げた日")
+    remaining = textarea_field(
         "取下げ後の請求の内容",
         required=False,
         help_text="一部の取下げのときに入力します。通知書には、当初の内容に代えて記載します。",

@@ -8,14 +8,14 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from disclosures.appeals import searches
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.decisions.forms.withholding import GroundChoices
 from disclosures.decisions.services.documents import Found, Held, parts_of
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document
 from nerima_core.common.forms import grouping_stop_fault
-from nerima_core.common.rows import MOST_ROWS, Column, RowsFormField
-from nerima_core.web.forms import CaseForm
+from nerima_core.common.row_fields import MOST_ROWS, Column, RowsFormField
+from nerima_core.web.forms import TwoColumnForm
 
 _MOST_PAGES = 99_999
 _DOCUMENTS = (Column("title", "文書の件名", needed=True), Column("pages", "枚数", is_short=True))
@@ -27,7 +27,7 @@ _TITLE_HELP = "件名は、請求者への通知書に使用します。開示�
 Row = Mapping[str, str]
 
 
-class DocumentsForm(CaseForm):
+class DocumentsForm(TwoColumnForm):
     """対象文書と、開示しない部分."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -38,9 +38,7 @@ class DocumentsForm(CaseForm):
         self.case = case
         self.choices = GroundChoices(case)
         # Each department may name as many as a table takes, so the limit is on what one saving adds.
-        documents, parts = (
-            len(related_rows.standing(case, name)) + MOST_ROWS for name in ("documents", "withholdings")
-        )
+        documents, parts = (len(prefetches.standing(case, name)) + MOST_ROWS for name in ("documents", "withholdings"))
         media = _MEDIA if case.kind == RequestKind.DISCLOSURE else ()
         self.fields["documents"] = RowsFormField(
             label="対象文書",
@@ -64,7 +62,7 @@ class DocumentsForm(CaseForm):
 
     def _help(self) -> str:
         words = ""
-        if len(related_rows.standing(self.case, "documents")) > 1:
+        if len(prefetches.standing(self.case, "documents")) > 1:
             words += "「文書の行」には、上の対象文書の行番号を入力します。"
         if self.choices.has_assembly:
             words += "議会の文書は、条文を選択せず、理由のみを入力します。"

@@ -9,22 +9,22 @@ from django import forms
 
 from disclosures.cases.forms.parts import suggest_due
 from nerima_core.organization.models import Department
-from nerima_core.web.forms import CaseForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, date_field, textarea_field
 
 _DAYS_TO_ANSWER = 7
 _BOXES = ("first", "second", "third")  # whoever asks more departments opens the page again
 
 
-class ReferRequestForm(CaseForm):
+class ReferRequestForm(TwoColumnForm):
     """所管課への照会: up to three departments at once."""
 
-    question = text_box(
+    question = textarea_field(
         "照会の内容",
         5,
         required=False,
         help_text="請求の内容は所管課にも表示されます。本人の氏名と住所は、回答までの間、所管課が閲覧できます。",
     )
-    due_on = day_box("回答期限")
+    due_on = date_field("回答期限")
     section_fields = _BOXES[:1]
     optional_notes = {"second": "複数の課に照会するとき", "third": "複数の課に照会するとき"}
 
@@ -46,11 +46,11 @@ class ReferRequestForm(CaseForm):
         return {"departments": departments, "question": given["question"], "due_on": given["due_on"]}
 
 
-class ReturnReferralForm(CaseForm):
+class ReturnReferralForm(TwoColumnForm):
     """回答の差戻し."""
 
-    reason = text_box("差戻しの理由", help_text="この所管課にのみ伝えます。")
-    due_on = day_box("新しい回答期限")
+    reason = textarea_field("差戻しの理由", help_text="この所管課にのみ伝えます。")
+    due_on = date_field("新しい回答期限")
 
     def __init__(self, *args: Any, on: date, decide_by: date | None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

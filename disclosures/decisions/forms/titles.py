@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from django import forms
 from django.utils.html import format_html
 
-from disclosures.decisions.titles import title_key
+from disclosures.decisions.title_checks import title_key
 from disclosures.models import Document
-from disclosures.redaction.quotations import found_names, names_in
+from disclosures.redaction.leak_check import found_names, names_in
 from disclosures.redaction.title_names import likely_names_in_title
 
 _MOST_NAMES = 10

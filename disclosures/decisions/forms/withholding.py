@@ -5,13 +5,13 @@ from dataclasses import dataclass
 from django.core.exceptions import ValidationError
 
 from disclosures.cases.forms.parts import phrases_of
-from disclosures.cases.holders import Holders
+from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.decisions.services.documents import Held, grounds_of
-from disclosures.letters.reasons import phrase_for, worded
+from disclosures.letters.refusal_reasons import phrase_for, worded
 from disclosures.models import DisclosureRequest
-from nerima_core.common.follow_ups import MOST_FOLLOW_UPS
+from nerima_core.common.conditional_fields import MOST_FOLLOW_UPS
 from nerima_core.common.regime import Body
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 
 
 @dataclass(frozen=True)
@@ -30,7 +30,7 @@ class GroundChoices:
 
     def __init__(self, case: DisclosureRequest) -> None:
         self.case = case
-        self.has_assembly = Body.ASSEMBLY in Holders(case).bodies()
+        self.has_assembly = Body.ASSEMBLY in ResponsibleOrgans(case).bodies()
         self.grounds = {str(ground.pk): ground for ground in grounds_of(case)}
         self.phrases = {f"{phrase.ground_id}-{phrase.pk}": phrase for phrase in phrases_of(case)}
 

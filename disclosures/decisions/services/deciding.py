@@ -9,16 +9,16 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
-from disclosures.appeals.decisions import in_force
+from disclosures.appeals.current_decision import decision_in_force
 from disclosures.appeals.rules import check_full_grant
-from disclosures.cases import related_rows
-from disclosures.cases.holders import Holders, Organ
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans
 from disclosures.cases.services.entries import drop_draft, enter, write
 from disclosures.cases.services.rows import locked, locked_row, require_day, settled_status
 from disclosures.cases.special_rules import EXCHANGE_RECORD_NOTE, is_barred
-from disclosures.deadlines.notices import unsent_requests
+from disclosures.deadlines.notice_dates import unsent_requests
 from disclosures.deadlines.services.deadlines import save_recounted
-from disclosures.decisions import titles
+from disclosures.decisions import title_checks
 from disclosures.decisions.outcomes import (
     ACCEPTING,
     REASONED,
@@ -43,14 +43,14 @@ from disclosures.models import (
     SpecialBasis,
     Unheard,
 )
-from disclosures.redaction.quotations import has_originals
+from disclosures.redaction.leak_check import has_originals
 from disclosures.redaction.services.exposures import record_exposures
 from disclosures.requesters.services.people import unproven
-from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.request_cache import request_cache_scope
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 class OutcomeInUse(DomainError):
@@ -108,14 +108,14 @@ class Particulars:
 def waits(case: DisclosureRequest, on: date) -> list[str]:
     """決定できない理由, a sentence each: 補正, proof of the person, departments and third parties still to answer."""
     found = unsent_requests(case)
-    if any(not (row.corrected_on or row.is_notice_unsent) for row in related_rows.standing(case, "corrections")):
+    if any(not (row.corrected_on or row.is_notice_unsent) for row in prefetches.standing(case, "corrections")):
         found.append("補正が完了していません。")
     if missing := unproven(case):
         found.append(f"{'と、'.join(missing)}を確認した書類がありません。")
-    asked = [row for row in related_rows.standing(case, "referrals") if row.answered_on is None]
+    asked = [row for row in prefetches.standing(case, "referrals") if row.answered_on is None]
     if names := "、".join(row.department.name for row in asked):
         found.append(f"{names}の回答を待っています。")
-    hearings = related_rows.standing(case, "third_parties")
+    hearings = prefetches.standing(case, "third_parties")
     heard = [row.due_on for row in hearings if not (row.answered_on or row.is_notice_unsent)]
     if heard and max(heard) >= on:
         found.append(f"第三者の意見書を待っています（{format_date(max(heard))}まで）。")
@@ -124,8 +124,8 @@ def waits(case: DisclosureRequest, on: date) -> list[str]:
 
 def is_held_by_nobody(case: DisclosureRequest) -> bool:
     """Whether every department that was asked has said that it holds nothing, and no document was entered."""
-    answers = {row.is_held for row in related_rows.standing(case, "referrals")}
-    return answers == {False} and not related_rows.standing(case, "documents")
+    answers = {row.is_held for row in prefetches.standing(case, "referrals")}
+    return answers == {False} and not prefetches.standing(case, "documents")
 
 
 @transaction.atomic
@@ -148,14 +148,14 @@ def decide_request(
     """
     case, given = locked(case, actor, "decide_request"), particulars or Particulars()
     documents = check_decision(case, kind, decided_on, scope, reason, given, on)
-    if titles.needs_check(kind, hides_titles=given.hides_titles):
-        titles.require_checked(documents, scope.checked_titles)
+    if title_checks.needs_check(kind, hides_titles=given.hides_titles):
+        title_checks.require_checked(documents, scope.checked_titles)
     drop_draft(case, actor, "decide_request")
     values = {"kind": kind, "decided_on": decided_on} | {one.name: getattr(given, one.name) for one in fields(given)}
     return record(Outcome(case=case), values, scope, documents, reason, on, actor, "decide_request")
 
 
-@reading_once()
+@request_cache_scope()
 def check_decision(
     case: DisclosureRequest,
     kind: OutcomeKind,
@@ -180,7 +180,7 @@ def check_decision(
         _check_holder(case, documents, given.organ)
     _check_basis(case, kind, documents, reason, given)
     _check_hearings(case, kind, documents, decided_on)
-    holders = Holders(case)
+    holders = ResponsibleOrgans(case)
     deciders = [organ for one in documents for organ in holders.of_document(one, given.organ)]
     check_full_grant(case, kind, decided_on, deciders or [given.organ])
     _check_transfer(case, kind, decided_on, given)
@@ -309,7 +309,7 @@ def is_sent(outcome: Outcome) -> bool:
 def require_after(earlier: Outcome, day: date) -> None:
     """Raise ValidationError for a further decision that is dated before what it follows."""
     made = earlier.further.standing().values_list("decided_on", flat=True)
-    if day < (first := max([in_force(earlier).told_on or earlier.decided_on, *made])):
+    if day < (first := max([decision_in_force(earlier).told_on or earlier.decided_on, *made])):
         raise ValidationError({"decided_on": f"先の決定より前の日です。{format_date(first)}以後の日にしてください。"})
 
 
@@ -378,7 +378,7 @@ def _check_kind(case: DisclosureRequest, kind: OutcomeKind, reason: str) -> None
 
 def _check_holder(case: DisclosureRequest, documents: Sequence[Document], chosen: Organ) -> None:
     """Each document has one holder, and `chosen` decides nothing that only others hold. Raises ValidationError."""
-    holders = Holders(case)
+    holders = ResponsibleOrgans(case)
     organs = [holders.of_document(document, chosen) for document in documents]
     if any(len(some) > 1 for some in organs):
         message = "所管課の回答にない文書があります。その文書を保有する実施機関を選択してください。"
@@ -419,7 +419,7 @@ def first_decidable_day(outcome: Outcome) -> date:
 
 
 def _hearing_ends(case: DisclosureRequest, kind: str, documents: Sequence[Document]) -> list[date]:
-    heard = related_rows.standing(case, "third_parties") if kind in SHOWING else []
+    heard = prefetches.standing(case, "third_parties") if kind in SHOWING else []
     hearings = [row for row in heard if row.basis and row.document in (None, *documents)]
     return [min(row.answered_on or date.max, row.due_on + timedelta(days=1)) for row in hearings]
 

@@ -9,14 +9,14 @@ from django.db import transaction
 from django.db.models import Max, QuerySet
 
 from disclosures.appeals import searches
-from disclosures.cases import related_rows
-from disclosures.cases.holders import is_outside_the_act
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import is_outside_the_act
 from disclosures.cases.services.entries import drop_draft, write
 from disclosures.cases.services.rows import locked
 from disclosures.decisions.outcomes import under_revision
 from disclosures.models import DisclosureRequest, Document, Ground, OutcomeKind, Referral, RequestStatus, Withholding
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 PARTIAL_NEEDS_PARTS = (
     "部分開示には、対象文書と、その開示しない部分および理由（または保有していない部分）の入力が必要です。"
@@ -47,7 +47,7 @@ class Found:
 def grounds_of(case: DisclosureRequest) -> QuerySet:
     """応じない理由 for the kind, the regime and the day of the request; none under the ordinance."""
     rows = Ground.objects.as_of(case.received_on).filter(regime=case.regime, kind=case.kind)
-    return related_rows.once(case, "grounds", lambda: rows)  # a queryset keeps its rows
+    return prefetches.once(case, "grounds", lambda: rows)  # a queryset keeps its rows
 
 
 def undecided(case: DisclosureRequest) -> QuerySet:
@@ -57,13 +57,13 @@ def undecided(case: DisclosureRequest) -> QuerySet:
 
 def undecided_rows(case: DisclosureRequest) -> list[Document]:
     """The same, of the rows that were prefetched or are previewed."""
-    return [one for one in related_rows.standing(case, "documents") if one.outcome_id is None]
+    return [one for one in prefetches.standing(case, "documents") if one.outcome_id is None]
 
 
 def parts_of(case: DisclosureRequest, documents: Iterable[Document]) -> list[Withholding]:
     """What is withheld of these documents, in their order."""
     places = {one.pk: place for place, one in enumerate(documents)}
-    rows = [one for one in related_rows.standing(case, "withholdings") if one.document_id in places]
+    rows = [one for one in prefetches.standing(case, "withholdings") if one.document_id in places]
     return sorted(rows, key=lambda one: (places[one.document_id], one.position))
 
 
@@ -120,15 +120,15 @@ def write_documents(
 
 def preview_documents(case: DisclosureRequest, found: Sequence[Found]) -> DisclosureRequest:
     """The request as `edit_documents` would leave it; nothing is written. Raises DomainError, ValidationError."""
-    left, keys = undecided_rows(case), count(related_rows.UNSAVED, -1)
+    left, keys = undecided_rows(case), count(prefetches.UNSAVED, -1)
     _check_grounds(case, pairs := _paired(left, found), None)
-    stored, replaced = related_rows.every(case, "documents"), {one.pk for one in left}
+    stored, replaced = prefetches.every(case, "documents"), {one.pk for one in left}
     documents = [one for one in stored if one.pk not in replaced]
-    parts = [one for one in related_rows.every(case, "withholdings") if one.document_id not in replaced]
+    parts = [one for one in prefetches.every(case, "withholdings") if one.document_id not in replaced]
     positions = count(max((one.position for one in stored), default=0) + 1)
     for row, one in pairs:
         if one is not None:
-            row = related_rows.copied(row or Document(pk=next(keys), position=next(positions)), case)
+            row = prefetches.copied(row or Document(pk=next(keys), position=next(positions)), case)
             row.pages = one.pages
             row.colour_pages = one.colour_pages
             row.discs = one.discs
@@ -137,13 +137,13 @@ def preview_documents(case: DisclosureRequest, found: Sequence[Found]) -> Disclo
             for place, held in enumerate(one.withheld):
                 parts.append(Withholding(pk=next(keys), case=case, document=row, ground=held.ground, position=place))
                 parts[-1].seal(part=held.part, reason=held.reason)
-    return related_rows.with_rows(case, documents=sorted(documents, key=lambda one: one.position), withholdings=parts)
+    return prefetches.with_rows(case, documents=sorted(documents, key=lambda one: one.position), withholdings=parts)
 
 
 def _check_grounds(
     case: DisclosureRequest, pairs: Sequence[tuple[Document | None, Found | None]], referral: Referral | None
 ) -> None:
-    known, answers = set(grounds_of(case)), {one.pk: one for one in related_rows.every(case, "referrals")}
+    known, answers = set(grounds_of(case)), {one.pk: one for one in prefetches.every(case, "referrals")}
     for row, one in pairs:
         answer = referral if row is None else answers.get(row.referral_id)
         is_outside = answer is not None and is_outside_the_act(case, answer.department)

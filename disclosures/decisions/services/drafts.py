@@ -7,9 +7,9 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.services.rows import locked, locked_row
-from disclosures.decisions import titles
+from disclosures.decisions import title_checks
 from disclosures.decisions.outcomes import DECIDED_APART, draft_of, under_revision
 from disclosures.decisions.services import deciding
 from disclosures.decisions.services.deciding import Particulars, Scope
@@ -19,7 +19,7 @@ from nerima_core.dispatches.models import SUBMITTED, Status
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 _ACTION = "decide_request"
 _CHECKED = "checked_titles"  # in `draft_scope`; a draft of an earlier release lacks it
@@ -40,7 +40,7 @@ def compose_decision(
     Raises as `decide_request`.
     """
     deciding.check_decision(case, kind, decided_on or on, scope, reason, particulars, on)
-    draft = related_rows.copied(draft_of(case) or Outcome(is_draft=True, decided_on=on), case)
+    draft = prefetches.copied(draft_of(case) or Outcome(is_draft=True, decided_on=on), case)
     draft.kind, draft.decided_on = kind, decided_on or draft.decided_on
     draft.draft_scope = {
         "documents": [document.pk for document in scope.documents],
@@ -90,8 +90,8 @@ def is_changeable(outcome: Outcome) -> bool:
     case = outcome.case
     if outcome.kind in DECIDED_APART or outcome.notified_on or case.lapsed_on or draft_of(case):
         return False
-    issued = [one for one in related_rows.every(case, "letters") if one.status == PaperStatus.ISSUED]
-    told = [one.told_on for one in related_rows.standing(case, "third_parties") if one.told_on]
+    issued = [one for one in prefetches.every(case, "letters") if one.status == PaperStatus.ISSUED]
+    told = [one.told_on for one in prefetches.standing(case, "third_parties") if one.told_on]
     has_left = any(one.outcome_id == outcome.pk and one.stage != Status.CANCELLED for one in issued)
     return not has_left and max(told, default=date.min) < outcome.decided_on
 
@@ -111,17 +111,17 @@ def reopen_decision(outcome: Outcome, *, actor: Actor) -> Outcome:
 def return_to_draft(outcome: Outcome, actor: Actor, reason: str) -> Outcome:
     """Of a locked request; its letter stays. Raises as `remove_outcome`."""
     is_of_some = outcome.case.status == RequestStatus.OPEN
-    documents = related_rows.of(outcome, "documents")
+    documents = prefetches.of(outcome, "documents")
     chosen = [document.pk for document in documents] if is_of_some or outcome.part else []
     scope = {"documents": chosen, "leaves_rest": is_of_some, _CHECKED: []}
-    if titles.needs_check(outcome.kind, hides_titles=outcome.hides_titles):  # they were checked for this decision
-        scope[_CHECKED] = [titles.title_key(document) for document in documents]
+    if title_checks.needs_check(outcome.kind, hides_titles=outcome.hides_titles):  # they were checked for this decision
+        scope[_CHECKED] = [title_checks.title_key(document) for document in documents]
     return deciding.undo(outcome, actor, reason, is_draft=True, draft_scope=scope, follows_approval=False)
 
 
 def _scope_of(draft: Outcome) -> Scope:
     stored = draft.draft_scope
-    documents = [one for one in related_rows.every(draft.case, "documents") if one.pk in stored["documents"]]
+    documents = [one for one in prefetches.every(draft.case, "documents") if one.pk in stored["documents"]]
     texts = {name: draft.opened(name) for name in Scope().texts}
     return Scope(documents, leaves_rest=stored["leaves_rest"], **texts)
 
@@ -135,5 +135,5 @@ def _check(draft: Outcome, day: date, on: date) -> list[Document]:
 
 
 def _require_checked_titles(draft: Outcome, documents: Iterable[Document]) -> None:
-    if _CHECKED in draft.draft_scope and titles.needs_check(draft.kind, hides_titles=draft.hides_titles):
-        titles.require_checked(documents, draft.draft_scope[_CHECKED])
+    if _CHECKED in draft.draft_scope and title_checks.needs_check(draft.kind, hides_titles=draft.hides_titles):
+        title_checks.require_checked(documents, draft.draft_scope[_CHECKED])

@@ -14,13 +14,13 @@ from disclosures.decisions.answered_documents import copy_of_documents
 from disclosures.decisions.earlier_answers import earlier_answers
 from disclosures.decisions.outcomes import under_revision
 from disclosures.decisions.services.documents import Found, write_documents
-from disclosures.execution.remedies import remedy_of
+from disclosures.execution.corrections_and_suspensions import remedy_of
 from disclosures.models import DisclosureRequest, Referral, Withholding
 from disclosures.requesters.services.people import read_data_subject
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import SECTION_STAFF, holders

@@ -8,7 +8,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from disclosures.appeals.decisions import documents_of, first_told_on, in_force, parts_after
+from disclosures.appeals.current_decision import decision_in_force, documents_of, first_told_on, parts_after
 from disclosures.cases.services.closing import reopen_request
 from disclosures.cases.services.entries import drop_draft, write
 from disclosures.cases.services.rows import locked_row, require_day
@@ -17,7 +17,7 @@ from disclosures.decisions.services import deciding
 from disclosures.decisions.services.documents import Held, undecided, write_withheld
 from disclosures.models import ENDINGS, Document, Outcome, OutcomeKind, RequestStatus, Revision
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic
@@ -65,7 +65,7 @@ def why_not_revisable(outcome: Outcome, revision: str = Revision.CHANGE) -> str:
     if revision == Revision.SUPPLEMENT:
         is_open = outcome.case.status == RequestStatus.OPEN
         return "対応中の請求です。見つかった文書は、残りの部分とともに決定してください。" if is_open else ""
-    return "" if in_force(outcome).told_on else "先に、裁決に基づく決定をして通知してください。"
+    return "" if decision_in_force(outcome).told_on else "先に、裁決に基づく決定をして通知してください。"
 
 
 @transaction.atomic
@@ -99,7 +99,7 @@ def abandon_revision(outcome: Outcome, *, reason: str, on: date, actor: Actor) -
 
 def _release_documents(outcome: Outcome, actor: Actor, action: str) -> None:
     """The documents go on with their originals and marks; the decision keeps a row of what it said of each."""
-    appeal = in_force(outcome).appeal
+    appeal = decision_in_force(outcome).appeal
     ruled, parts = (documents_of(appeal), parts_after(appeal)) if appeal and appeal.new_decided_on else ([], [])
     for document in outcome.documents.standing():
         document.case = outcome.case

@@ -5,12 +5,12 @@ from typing import Any
 from django.contrib import messages
 from django.urls import reverse
 
+from disclosures.cases.closing_on_sending import has_open_letters, is_last_notice
 from disclosures.cases.forms.parts import RemovalForm
-from disclosures.cases.last_letter import has_open_letters, is_last_notice
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.closing import ClosingMixin
 from disclosures.cases.views.rows import DayFormView, RowFormView
-from disclosures.decisions import cautions
+from disclosures.decisions import decision_warnings
 from disclosures.decisions.forms.deciding import (
     DecideRequestForm,
     RemoveOutcomeForm,
@@ -50,7 +50,7 @@ class DecideRequestView(RequestFormView):
 
     def perform(self, form: Any) -> Any:
         outcome = super().perform(form)
-        for words in cautions.warnings_of(self.object, outcome.kind, outcome.decided_on):
+        for words in decision_warnings.warnings_of(self.object, outcome.kind, outcome.decided_on):
             messages.warning(self.request, words)
         return outcome
 
@@ -59,7 +59,7 @@ class DecideRequestView(RequestFormView):
             "documents_url": reverse("edit_documents", args=[self.object.pk]),
             "earlier": under_revision(self.object),
             "waits": services.waits(self.object, self.today),
-            "special_notes": cautions.notes_on(self.object),
+            "special_notes": decision_warnings.notes_on(self.object),
             "documents": documents_shown(self.object, documents.undecided(self.object), reads=True),
         }
 

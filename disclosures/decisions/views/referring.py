@@ -12,20 +12,20 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from disclosures.appeals.decisions import in_force
-from disclosures.cases import related_rows
+from disclosures.appeals.current_decision import decision_in_force
+from disclosures.cases import prefetches
+from disclosures.cases.current_subject import present_subject
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.views.answering import AsksByDayView, RequestFormView, find_open
 from disclosures.cases.views.number_columns import number_options
-from disclosures.cases.wording import present_subject
 from disclosures.decisions.answered_documents import answered_documents
 from disclosures.decisions.earlier_answers import earlier_answers
 from disclosures.decisions.forms.answer import DRAFT_BUTTON, AnswerForm
 from disclosures.decisions.forms.referring import ReferRequestForm, ReturnReferralForm
-from disclosures.decisions.services import answering
+from disclosures.decisions.services import department_answers
 from disclosures.decisions.services import referring as services
-from disclosures.execution.prices import quantity_of
-from disclosures.execution.remedies import remedy_of
+from disclosures.execution.copy_prices import quantity_of
+from disclosures.execution.corrections_and_suspensions import remedy_of
 from disclosures.models import Document, Referral
 from disclosures.requesters.forms import LookForm
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
@@ -67,7 +67,7 @@ def _page(request: HttpRequest, referral: Referral, status: int = 200, **shown: 
         actions += ["record_remedy"] * (remedy.is_owed or not referral.case.closed_on)
         reads = rules.may(request.user, "read_request_subject")
         texts = {name: opened(remedy.outcome, name, reads=reads) for name in ("part", "reason")}
-        shown |= {"remedy": remedy, "decision": texts | {"words": in_force(remedy.outcome).words}}
+        shown |= {"remedy": remedy, "decision": texts | {"words": decision_in_force(remedy.outcome).words}}
     may = rules.allowed(request.user, actions, referral)
     may.discard("answer_referral" if referral.answered_on else "return_referral")
     if not referral.answered_on and "remove_referral" in may and not works_alone(request.user):
@@ -96,7 +96,7 @@ class ReferralFormView(RequestFormView):
 class AnswerReferralView(ReferralFormView):
     form_class = AnswerForm
     form_takes = {"referral": "object"}
-    service = answering.answer_with_originals
+    service = department_answers.answer_with_originals
     heading = "照会への回答"
     submit_label = "回答"
     template_name = "disclosures/answer_referral.html"
@@ -125,13 +125,13 @@ class AnswerReferralView(ReferralFormView):
         if not form.uploads:
             return
         try:
-            form.show_kept(answering.keep_uploads(self.object, uploads=form.uploads, actor=self.user))
+            form.show_kept(department_answers.keep_uploads(self.object, uploads=form.uploads, actor=self.user))
         except DomainError:
             form.add_error(None, "原本のファイルは、保存していません。")
 
     def perform(self, form: Any) -> Any:
         if self.is_draft:
-            return answering.save_answer_draft(self.object, actor=self.user, **form.arguments())
+            return department_answers.save_answer_draft(self.object, actor=self.user, **form.arguments())
         return super().perform(form)
 
     def get_success_message(self, result: Any) -> str:
@@ -219,7 +219,7 @@ def _context(request: HttpRequest, referral: Referral) -> dict:
         "subject": present_subject(case) if reads and not case.erased_on else opened(case, "subject", reads=reads),
         "information": opened(case, "information", reads=reads),
         "earlier_titles": _earlier_titles(referral) if reads else [],
-        "appeals": related_rows.standing(case, "appeals"),
+        "appeals": prefetches.standing(case, "appeals"),
         "texts": texts,
         "earlier_answers": [(answer, opened(answer, "opinion", reads=reads)) for answer in earlier_answers(referral)],
         "answered_documents": answered,

@@ -6,9 +6,9 @@ from dataclasses import asdict
 from django import forms
 from django.core.exceptions import ValidationError
 
+from disclosures.execution.copy_prices import Quantity, cost_of, price_lines, total_of
+from disclosures.execution.handover_plans import Plan
 from disclosures.execution.handovers import Disclosed
-from disclosures.execution.plans import Plan
-from disclosures.execution.prices import Quantity, cost_of, price_lines, total_of
 from disclosures.models import Method
 from disclosures.redaction.forms import PreparedCopyMixin
 

@@ -6,24 +6,24 @@ from django import forms
 from django.forms.boundfield import BoundField
 
 from disclosures.cases.forms.parts import RemovalForm, amount_box
-from disclosures.execution.accounts import is_self_paid
 from disclosures.execution.forms.handover import early_day_field, method_field
-from disclosures.execution.plans import Plan
+from disclosures.execution.handover_plans import Plan
+from disclosures.execution.payment_balances import is_self_paid
 from disclosures.models import AT_THE_COUNTER, Execution, Method, PaymentKind
 from nerima_core.common.explicit_answers import question
-from nerima_core.web.forms import CaseForm, day_box
+from nerima_core.web.forms import TwoColumnForm, date_field
 
 _KEPT = "kept"
 
 
-class TellCostForm(CaseForm):
+class TellCostForm(TwoColumnForm):
     seen = forms.CharField(widget=forms.HiddenInput)  # the cost that the page showed
 
 
-class ApplicationForm(CaseForm):
+class ApplicationForm(TwoColumnForm):
     method = method_field()
-    applied_on = day_box("申出のあった日")
-    wished_on = day_box("来庁を希望する日", required=False)
+    applied_on = date_field("申出のあった日")
+    wished_on = date_field("来庁を希望する日", required=False)
     postage = amount_box("送付に要する費用（円）", required=False)
     copy_cost = amount_box(
         "写しの作成に要する費用（円）",
@@ -62,9 +62,9 @@ class ApplicationForm(CaseForm):
         return given
 
 
-class PaymentForm(CaseForm):
+class PaymentForm(TwoColumnForm):
     amount = amount_box("金額（円）")
-    paid_on = day_box("受領した日")
+    paid_on = date_field("受領した日")
     seen = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, plan: Plan, kind: PaymentKind, **kwargs: Any) -> None:

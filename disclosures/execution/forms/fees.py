@@ -5,16 +5,16 @@ from typing import Any
 from disclosures.cases.forms.parts import amount_box
 from disclosures.execution.services.fees import scheduled_fee
 from disclosures.models import DisclosureRequest
-from nerima_core.web.forms import LockedForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnLockForm, date_field, textarea_field
 
 
-class RequestFeeForm(LockedForm):
+class RequestFeeForm(TwoColumnLockForm):
     """手数料の登録."""
 
     request_fee = amount_box("手数料（円）", help_text="減免前の額です。")
     fee_waived = amount_box("減免額（円）", required=False)
-    waiver_reason = text_box("減免の理由", 2, required=False)
-    fee_paid_on = day_box("手数料の受領日", required=False)
+    waiver_reason = textarea_field("減免の理由", 2, required=False)
+    fee_paid_on = date_field("手数料の受領日", required=False)
     optional_notes = {"waiver_reason": "減免するときは必須", "fee_paid_on": "後で登録できます"}
 
     @classmethod

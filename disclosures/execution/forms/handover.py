@@ -11,21 +11,21 @@ from django.http import QueryDict
 
 from disclosures.appeals.stays import is_contested
 from disclosures.cases.forms.parts import amount_box
+from disclosures.execution.copy_prices import Quantity
 from disclosures.execution.forms.documents import DocumentsMixin
-from disclosures.execution.plans import Plan
-from disclosures.execution.prices import Quantity
+from disclosures.execution.handover_plans import Plan
 from disclosures.execution.services.executing import CONTESTED, EXECUTION_FIELDS, NEEDS_IDENTITY
 from disclosures.models import AT_THE_COUNTER, IdentityProof, Method, Outcome, PaymentKind
 from disclosures.redaction.check_forms import RedactionForm
 from disclosures.redaction.copies import FitCopy, UnfitCopy, fit_copy
-from disclosures.redaction.parts import basis_of
+from disclosures.redaction.withheld_parts import basis_of
 from nerima_core.common.explicit_answers import question
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import POSTAL_WAYS
 from nerima_core.files.errors import FileRefused
 from nerima_core.files.redaction.findings import Finding
 from nerima_core.organization.models import User
-from nerima_core.web.forms import CaseForm, day_box
+from nerima_core.web.forms import TwoColumnForm, date_field
 
 MOST_PAGES = 100  # what can be examined while somebody waits
 ACTS: dict[str, str] = dict(Method.choices) | {Method.COPY: "写しの交付", Method.BOTH: "閲覧と写しの交付"}
@@ -53,7 +53,7 @@ class KnownValue(NamedTuple):
     is_open: bool
 
 
-class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
+class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, TwoColumnForm):
     """A copy that leaves as a file is examined before anything is saved, one on paper if it is chosen.
 
     A browser sends no file twice by itself: of a copy found fit `examined` carries the signed digest, so that nobody
@@ -65,19 +65,19 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
     way = question("送付の方法", POSTAL_WAYS, required=False)
     tracking_number = forms.CharField(label="追跡番号", required=False, max_length=40)
     payment = question("費用", _PAYMENTS, required=False)
-    executed_on = day_box("実施した日")
+    executed_on = date_field("実施した日")
     is_early_confirmed = early_day_field()
     sheets = amount_box("写しの枚数", 99_999, required=False)
     colour_sheets = amount_box("うちカラーの枚数", 99_999, required=False)
     discs = amount_box("光ディスクの枚数", 99_999, required=False)
     fee = amount_box("費用（円）", required=False)
     waived = amount_box("一部を減免した額（円）", required=False, help_text="「費用」は、減免後の額にします。")
-    paid_on = day_box("費用の受領日", required=False)
+    paid_on = date_field("費用の受領日", required=False)
     examined = forms.CharField(required=False, widget=forms.HiddenInput)
     despite_appeal = forms.BooleanField(
         label="執行停止はないことを確認し、審理中に実施する", required=False, help_text=CONTESTED
     )
-    applied_on = day_box("申出のあった日", required=False)
+    applied_on = date_field("申出のあった日", required=False)
     is_late_excused = forms.BooleanField(label="申出が期限後となったことに正当な理由がある", required=False)
 
     SECTIONS = (("PDFの検査、一部の減免など", ("file", "waived", "paid_on", "applied_on", "is_late_excused")),)

@@ -7,12 +7,12 @@ from django.db import transaction
 
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
-from disclosures.execution.plans import Plan
+from disclosures.execution.handover_plans import Plan
 from disclosures.execution.services.executing import LateApplication, earliest
 from disclosures.models import AT_THE_COUNTER, Application, Method, Outcome
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic

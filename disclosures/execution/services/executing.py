@@ -8,9 +8,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
-from disclosures.appeals.decisions import Decision, first_told_on, in_force
-from disclosures.appeals.effect import why_ineffective
-from disclosures.appeals.notices import Wait, awaits_decision, wait_of
+from disclosures.appeals.current_decision import Decision, decision_in_force, first_told_on
+from disclosures.appeals.effective_dates import why_ineffective
+from disclosures.appeals.notices import ThirdPartyPeriod, awaits_decision, wait_of
 from disclosures.appeals.rules import parties_of, rulings_on
 from disclosures.appeals.stays import is_contested, last_day_to_apply, stays_of, third_party_appeals
 from disclosures.cases.services.entries import write
@@ -21,14 +21,14 @@ from disclosures.decisions.outcomes import wait_runs_from
 from disclosures.execution.handovers import Disclosed, disclosed_by, parts_key, present_application
 from disclosures.execution.services.settlements import pay_rest, settle
 from disclosures.execution.services.third_parties import is_told, opponents
-from disclosures.letters.told import announced_days
+from disclosures.letters.notified_values import announced_days
 from disclosures.models import AT_THE_COUNTER, AppealParty, Document, Execution, Handover, Method, Outcome
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.handover import leaving, require_checked
-from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.request_cache import request_cache_scope
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 EXECUTION_FIELDS = ("method", "applied_on", "executed_on", "sheets", "fee", "waived")
 # What leaves the house as a file is examined first. A copy on paper hides nothing, and need not come from a file.
@@ -178,7 +178,7 @@ def why_not_executable(outcome: Outcome, on: date) -> str:
     return ""
 
 
-def _overruled(outcome: Outcome) -> list[tuple[AppealParty, Wait]]:
+def _overruled(outcome: Outcome) -> list[tuple[AppealParty, ThirdPartyPeriod]]:
     """The third parties against whom a ruling on this decision discloses, or the decision after it."""
     inherited = [one for one in third_party_appeals(outcome) if one.ruled_on and one.outcome_id != outcome.pk]
     parties = [party for appeal in (*rulings_on(outcome), *inherited) for party in parties_of(appeal)]
@@ -198,13 +198,13 @@ def _check_contest(outcome: Outcome, despite_appeal: bool) -> None:
         raise ValidationError({"despite_appeal": f"{CONTESTED}実施するときは、チェックを入れてください。"})
 
 
-@reading_once()
+@request_cache_scope()
 def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
     _check_requester(outcome, executed_on)
     if stay := next((one for one in stays_of(outcome) if one.holds_on(executed_on)), None):
         since = format_date(stay.order.happened_on)
         raise DomainError(f"{since}から執行停止中のため、実施できません（行政不服審査法第25条）。")
-    decision = in_force(outcome, executed_on)
+    decision = decision_in_force(outcome, executed_on)
     if decision.successor or (outcome.is_replaced and outcome.awaits):
         raise DomainError(
             "この決定は、変更または職権取消しの対象です。見直し後の決定を通知してから、その決定で実施してください。"
@@ -250,13 +250,13 @@ def _check_objectors(outcome: Outcome, executed_on: date) -> None:
         return
     if not all(is_told(row, outcome) for row in objectors):
         raise DomainError("反対した第三者に、開示決定を通知していません（法第86条第3項）。")
-    _require_wait(outcome, Wait(outcome.decided_on, True, wait_runs_from(outcome)), executed_on)
+    _require_wait(outcome, ThirdPartyPeriod(outcome.decided_on, True, wait_runs_from(outcome)), executed_on)
     if executed_on < (told_on := max(row.told_on for row in objectors)):
         message = f"実施した日が、反対した第三者に通知した日（{format_date(told_on)}）より前です（法第86条第3項）。"
         raise ValidationError({"executed_on": message})
 
 
-def _require_wait(outcome: Outcome, wait: Wait, executed_on: date) -> None:
+def _require_wait(outcome: Outcome, wait: ThirdPartyPeriod, executed_on: date) -> None:
     announced, article = announced_days(outcome, wait.since, executed_on), wait.article
     first = max([execution_earliest(policy_of(outcome.case), wait.runs_from), *announced])
     if executed_on < first:
@@ -268,7 +268,7 @@ def _check_application(outcome: Outcome, applied_on: date | None, executed_on: d
         return
     if applied_on > executed_on:
         raise ValidationError({"applied_on": "申出のあった日が、実施した日より後です。"})
-    decision = in_force(outcome, executed_on)
+    decision = decision_in_force(outcome, executed_on)
     told_on = decision.told_on or (decision.appeal.ruled_on if decision.appeal else outcome.notified_on)
     last = last_day_to_apply(outcome, told_on)
     if last is not None and applied_on > last and not is_late_excused:

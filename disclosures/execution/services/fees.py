@@ -9,11 +9,11 @@ from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, FeeSchedule
-from nerima_core.common.repeated_reads import read_once
-from nerima_core.history.writing import Actor
+from nerima_core.common.request_cache import request_cached
+from nerima_core.history.write_context import Actor
 
 
-@read_once
+@request_cached
 def schedule_on(day: date) -> FeeSchedule | None:
     """None where the office has entered none."""
     schedule: FeeSchedule | None = FeeSchedule.objects.as_of(day).last()

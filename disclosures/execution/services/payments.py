@@ -5,16 +5,16 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from disclosures.appeals.decisions import first_told_on, in_force
+from disclosures.appeals.current_decision import decision_in_force, first_told_on
 from disclosures.cases.services.entries import take_back, write
 from disclosures.cases.services.rows import locked_row, require_day
-from disclosures.execution.accounts import Account, is_self_paid
-from disclosures.execution.plans import Plan
+from disclosures.execution.handover_plans import Plan
+from disclosures.execution.payment_balances import Account, is_self_paid
 from disclosures.execution.receipts import receipt_values
 from disclosures.execution.services.settlements import settle
 from disclosures.models import Execution, Outcome, Payment, PaymentKind
 from nerima_core.history.errors import DomainError, StalePage
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic
@@ -43,7 +43,7 @@ def record_payment(
             raise ValidationError({"amount": f"還付できるのは、実施に充てていない{account.refundable:,}円までです。"})
         if paid_on < min(row.paid_on for row in account.payments if row.kind == PaymentKind.RECEIVED):
             raise ValidationError({"paid_on": "還付した日が、費用の受領日より前です。"})
-    elif not (account.owed or (in_force(outcome).discloses and first_told_on(outcome))):
+    elif not (account.owed or (decision_in_force(outcome).discloses and first_told_on(outcome))):
         raise DomainError(f"費用の{label}は、開示する決定を通知した後に登録してください。")
     require_day(outcome.case, f"{label}した日", paid_on, on)
     values = {"outcome": outcome, "kind": kind, "amount": amount, "paid_on": paid_on}

@@ -8,12 +8,12 @@ from django.db import transaction
 
 from disclosures.cases.services.entries import enter, write
 from disclosures.cases.services.rows import WrongDay, locked, locked_row, require, require_day
+from disclosures.execution.corrections_and_suspensions import remedied_on, remedies_of
 from disclosures.execution.recipients import Recipient, corrected_on
-from disclosures.execution.remedies import remedied_on, remedies_of
 from disclosures.models import DisclosureRequest, RecipientNotice, Referral
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders

@@ -7,9 +7,9 @@ from django.db import transaction
 from disclosures.cases.services.closing import close_as_before, resume_for_return
 from disclosures.cases.services.rows import locked_row
 from disclosures.models import Execution, Method
-from nerima_core.dispatches.services.afterwards import require_return_day
+from nerima_core.dispatches.services.after_issue import require_return_day
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 _RETURN = "record_request_return"
 

@@ -3,9 +3,9 @@
 from datetime import date
 
 from disclosures.cases.services.entries import write
-from disclosures.execution.accounts import Account
+from disclosures.execution.payment_balances import Account
 from disclosures.models import Execution, Outcome, Payment
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 def pay_rest(execution: Execution, kind: str, paid_on: date, actor: Actor, action: str) -> None:

@@ -6,13 +6,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from disclosures.appeals.services.parties import list_parties
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.services.entries import enter, write
 from disclosures.cases.services.rows import locked, locked_row, require_day
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.models import DisclosureRequest, Document, Outcome, ThirdParty
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic
@@ -101,6 +101,4 @@ def is_told(third_party: ThirdParty, outcome: Outcome) -> bool:
 
 def opponents(outcome: Outcome) -> list[ThirdParty]:
     """反対した第三者 whose data the decision shows."""
-    return [
-        row for row in related_rows.standing(outcome.case, "third_parties") if row.opposes and concerns(row, outcome)
-    ]
+    return [row for row in prefetches.standing(outcome.case, "third_parties") if row.opposes and concerns(row, outcome)]

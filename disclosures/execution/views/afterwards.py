@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from disclosures.appeals.decisions import in_force
+from disclosures.appeals.current_decision import decision_in_force
 from disclosures.appeals.services import parties
 from disclosures.appeals.stays import stays_of
 from disclosures.cases.forms.parts import RemoveActForm
@@ -14,8 +14,8 @@ from disclosures.execution.forms.events import RemoveExecutionForm
 from disclosures.execution.forms.handover import ACTS, ExecuteDisclosureForm
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services import executing, payments, recipients, third_parties
-from disclosures.letters.services.texts import words_of
-from disclosures.letters.sources import new_figures
+from disclosures.letters.fact_snapshots import new_figures
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.models import Execution
 from disclosures.redaction.handover import why_unchecked
 from disclosures.requesters.views.reading import opened
@@ -90,8 +90,12 @@ class ExecuteDisclosureView(RowFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         self.submit_label = f"{ACTS.get(form['method'].value(), '実施')}を登録"
-        letters = self.subject.letters.issued().filter(outcome=self.object, appeal=in_force(self.object).appeal)
-        figures = [one for letter in letters for one in new_figures(letter, words_of(letter))] if form.drafts else []
+        letters = self.subject.letters.issued().filter(
+            outcome=self.object, appeal=decision_in_force(self.object).appeal
+        )
+        figures = (
+            [one for letter in letters for one in new_figures(letter, decrypt_letter(letter))] if form.drafts else []
+        )
         stayed = any(one.holds_on(self.today) for one in stays_of(self.object))
         why = executing.why_not_executable(self.object, self.today) if stayed else why_unchecked(self.object)
         return {"earliest": executing.earliest(self.object), "new_figures": figures, "refusal": why}

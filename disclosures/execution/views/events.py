@@ -3,15 +3,15 @@
 from collections.abc import Iterator
 from functools import partial
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
+from disclosures.cases.closing_on_sending import lacks_only_money
 from disclosures.cases.forms.parts import RemovalForm
-from disclosures.cases.last_letter import lacks_only_money
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.closing import ClosingMixin
 from disclosures.cases.views.rows import RemovalView, RowFormView
+from disclosures.execution.copy_prices import handed_quantity
 from disclosures.execution.forms.events import ApplicationForm, PaymentForm, TellCostForm
-from disclosures.execution.plans import Plan
-from disclosures.execution.prices import handed_quantity
+from disclosures.execution.handover_plans import Plan
 from disclosures.execution.services import applications, payments, returns
 from disclosures.execution.services.executing import LateApplication
 from disclosures.models import Letter, PaymentKind
@@ -96,7 +96,7 @@ class RecordRequestReturnView(CaseReturnView, RequestFormView):
         return dispatch.title.removeprefix(self.object.number).strip()
 
     def get_postings(self) -> Iterator[Posting]:
-        for execution in filter(returns.is_posted, related_rows.standing(self.object, "executions")):
+        for execution in filter(returns.is_posted, prefetches.standing(self.object, "executions")):
             name = f"開示した文書の写し　{handed_quantity(execution)}".strip()
             yield Posting(
                 f"copies-{execution.pk}", name, execution.executed_on, partial(returns.record_copy_return, execution)

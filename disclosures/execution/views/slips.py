@@ -6,12 +6,12 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from disclosures.cases.views.answering import find_request, row_of
-from disclosures.execution.plans import Plan
+from disclosures.execution.handover_plans import Plan
 from disclosures.execution.sheets import NOTICE, RECEIPT
 from disclosures.models import Outcome, Payment, PaymentKind
 from disclosures.requesters.services.people import look_at_requester
 from disclosures.requesters.views.guarding import confidential
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.web.sheets import sheet_pdf
 
@@ -25,7 +25,7 @@ def print_cost_notice(request: SignedInRequest, pk: int, row: int) -> HttpRespon
     is_enclosed = plan.letter is not None and plan.decision.discloses and not case.lapsed_on
     if not ((plan.is_offered or is_enclosed) and plan.unpaid):
         messages.error(request, "お知らせする額がありません。額が未定のときは、申出の登録で費用を入力してください。")
-        return go_to(request, case)
+        return htmx_redirect(request, case)
     return _print(request, NOTICE, outcome, "費用のお知らせの印刷")
 
 

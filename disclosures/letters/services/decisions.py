@@ -7,21 +7,21 @@ from typing import Any, cast
 
 from django.db import transaction
 
-from disclosures.appeals.bundles import why_early
-from disclosures.appeals.decisions import drafted_on
-from disclosures.appeals.papers import ruling_day
+from disclosures.appeals.approval_bundles import why_early
+from disclosures.appeals.current_decision import drafted_on
+from disclosures.appeals.letter_facts import ruling_day
 from disclosures.appeals.services.course import make_ruling, rule_appeal
 from disclosures.appeals.services.hearing import redecide_appeal, why_not_redecidable
 from disclosures.appeals.services.reversals import FOLLOWING, return_ruling_to_draft
-from disclosures.cases import related_rows
-from disclosures.cases.holders import Holders
+from disclosures.cases import prefetches
+from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked
 from disclosures.decisions.services.drafts import is_changeable, make_decision, return_to_draft
-from disclosures.letters import carrying, drafting
-from disclosures.letters.services.companions import companions_dated
+from disclosures.letters import drafting, redraft_merge
+from disclosures.letters.services.bundled_drafts import companions_dated
 from disclosures.letters.services.drafts import compose, date_for_issue, move_day
-from disclosures.letters.services.texts import seal_words, words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter, seal_words
 from disclosures.letters.subjects import letter_of
 from disclosures.models import Appeal, Letter, LetterKind, Outcome, OutcomeKind
 from disclosures.requesters.services.people import look_at_requester, person_of
@@ -30,7 +30,7 @@ from nerima_core.dispatches.models import SUBMITTED, Approval, Dispatch
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 DATING = "decide_request"  # the action under which a letter takes its decision's day
 RULING_DATING = "rule_appeal"
@@ -38,13 +38,13 @@ RULING_DATING = "rule_appeal"
 
 def compose_notice(draft: Outcome, person: Mapping[str, str], on: date) -> Letter:
     """The letter of a decision's draft, unsaved: the stored one with the present facts and all that was typed."""
-    stored, writers = letter_of(draft), Holders(draft.case).of_outcome(draft)
-    letter = related_rows.copied(stored or Letter(kind=LetterKind.DECISION, paper_day=on), draft.case)
+    stored, writers = letter_of(draft), ResponsibleOrgans(draft.case).of_outcome(draft)
+    letter = prefetches.copied(stored or Letter(kind=LetterKind.DECISION, paper_day=on), draft.case)
     letter.outcome, letter.layout_code, letter.paper_day = draft, "", max(letter.paper_day, draft.decided_on)
     letter.organ = letter.organ if letter.organ in writers else writers[0]
     words = compose(letter, person)
     if stored:
-        carrying.carry_over(words_of(stored), words, letter.paper_day)
+        redraft_merge.carry_over(decrypt_letter(stored), words, letter.paper_day)
     seal_words(letter, words)
     return letter
 
@@ -81,7 +81,7 @@ def _redrafted(appeal: Appeal, kind: LetterKind, actor: Actor) -> Appeal:
     for letter in appeal.case.letters.filter(appeal=appeal, kind=kind, status=PaperStatus.DRAFT).with_dispatch():
         letter.case, letter.appeal = appeal.case, appeal
         words = compose(letter, look_at_requester(appeal.case, purpose=f"{kind.label}の作成", actor=actor))
-        carrying.carry_over(words_of(letter), words, letter.paper_day)
+        redraft_merge.carry_over(decrypt_letter(letter), words, letter.paper_day)
         seal_words(letter, words)
         if letter.stage in SUBMITTED:  # a return stays, with its comment
             approvals.void(Letter.PAPER_KIND, letter, actor=actor, action="edit_letter")
@@ -131,7 +131,7 @@ def _follow_ruling(letter: Letter, appeal: Appeal, day: date | None, actor: Acto
 
 def _rule_with(letter: Letter, appeal: Appeal, day: date | None, actor: Actor, *, follows_approval: bool) -> None:
     """The ruling of a locked draft is made on `day`, or is a draft again; the letter follows."""
-    appeal.case, words, person = letter.case, words_of(letter), person_of(letter.case)
+    appeal.case, words, person = letter.case, decrypt_letter(letter), person_of(letter.case)
     if letter.party:  # which was read with an appeal of its own, and must see the ruling too
         letter.party.appeal = appeal
     before = drafting.draft(letter, person)
@@ -143,8 +143,8 @@ def _rule_with(letter: Letter, appeal: Appeal, day: date | None, actor: Actor, *
             make_ruling(appeal, day, actor, follows_approval=follows_approval)
     else:
         write(appeal, actor, "record_approval", {"ruled_on": day}, {})
-    carrying.replace_lines(words, before, drafting.draft(letter, person))
-    if fact := words[carrying.FACTS].get("ruled_on"):
+    redraft_merge.replace_lines(words, before, drafting.draft(letter, person))
+    if fact := words[redraft_merge.FACTS].get("ruled_on"):
         fact[1] = ruling_day(appeal)
     move_day(letter, words, max(day or date.min, letter.paper_day))
     seal_words(letter, words)
@@ -173,7 +173,7 @@ def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_ap
     if letter.kind == LetterKind.RULING:
         _rule_with(letter, cast(Appeal, letter.appeal), day, actor, follows_approval=follows_approval)
         return
-    outcome, words, person = cast(Outcome, letter.outcome), words_of(letter), person_of(letter.case)
+    outcome, words, person = cast(Outcome, letter.outcome), decrypt_letter(letter), person_of(letter.case)
     outcome.case = letter.case
     before = drafting.draft(letter, person)
     if letter.appeal:
@@ -183,8 +183,8 @@ def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_ap
         make_decision(outcome, day, on, actor, follows_approval=follows_approval)
     else:
         write(outcome, actor, DATING, {"decided_on": day}, {})
-    carrying.replace_lines(words, before, drafting.draft(letter, person))
-    if not letter.appeal and (fact := words.get(carrying.FACTS, {}).get("decided_on")):
+    redraft_merge.replace_lines(words, before, drafting.draft(letter, person))
+    if not letter.appeal and (fact := words.get(redraft_merge.FACTS, {}).get("decided_on")):
         fact[1] = format_date(day)
     date_for_issue(letter, words, max(day, letter.paper_day))
     seal_words(letter, words)

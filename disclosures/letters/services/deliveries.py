@@ -14,22 +14,22 @@ from disclosures.appeals.services.course import (
     withdraw_consultation,
 )
 from disclosures.appeals.services.parties import notify_party, require_party_days
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.services.closing import reopen_request
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import require
-from disclosures.deadlines.notices import ACTS, TERMS, is_of_earlier_term
-from disclosures.deadlines.services.notices import set_left_on
+from disclosures.deadlines.notice_dates import ACTS, TERMS, is_of_earlier_term
+from disclosures.deadlines.services.notice_dates import set_left_on
 from disclosures.deadlines.terms import WrongTerm
 from disclosures.decisions.services.deciding import follow_notice, notify_outcome, require_notifiable
 from disclosures.execution.services.recipients import require_remedied, tell_recipient
 from disclosures.execution.services.third_parties import require_shown, tell_third_party
-from disclosures.letters import sendings
-from disclosures.letters.services.companions import companions_dated
+from disclosures.letters import sending_effects
+from disclosures.letters.notified_values import told_by
+from disclosures.letters.services.bundled_drafts import companions_dated
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.services.errors import NothingToTell, refuse_barred
-from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import ABOUT
-from disclosures.letters.told import told_by
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -40,10 +40,10 @@ from disclosures.models import (
     RequestStatus,
     ThirdParty,
 )
-from disclosures.redaction.letters import why_unsendable
+from disclosures.redaction.page_references import why_unsendable
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 _STEPS = {
     ThirdParty: "tell_third_party", Outcome: "notify_outcome", Appeal: "consult_appeal", AppealParty: "notify_party",
@@ -63,17 +63,17 @@ def follow_sending(letter: Letter, before: date | None, now: date | None, on: da
             raise NothingToTell
         return
     _require_sendable(letter, before, now)
-    if not (sendings.sets_day(letter) or letter.follows_ruling):
+    if not (sending_effects.sets_day(letter) or letter.follows_ruling):
         return
-    was, day = sendings.told_days(letter, before, now)
-    registered = was if letter.follows_ruling else sendings.registered_day(letter)
+    was, day = sending_effects.told_days(letter, before, now)
+    registered = was if letter.follows_ruling else sending_effects.registered_day(letter)
     if day == registered or registered not in (None, was):
         return
     if registered is not None:
         _require_unused(letter, registered, day)
-    if letter.follows_ruling:  # disclosures.appeals.decisions reads the letters themselves
+    if letter.follows_ruling:  # disclosures.appeals.current_decision reads the letters themselves
         return
-    row, name = sendings.told_field(letter)
+    row, name = sending_effects.told_field(letter)
     if letter.kind in ACTS:
         set_left_on(letter, day, actor)
     elif registered is None and day is not None:
@@ -95,8 +95,8 @@ def follow_return(letter: Letter, sent_on: date, on: date, actor: Actor) -> None
 
 def require_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
     """Raise what its sending on `day` would; nothing is written."""
-    told, name = sendings.told_field(letter)
-    row = related_rows.copied(cast(Outcome | ThirdParty | Appeal | AppealParty | RecipientNotice, told), letter.case)
+    told, name = sending_effects.told_field(letter)
+    row = prefetches.copied(cast(Outcome | ThirdParty | Appeal | AppealParty | RecipientNotice, told), letter.case)
     require(actor, _STEPS[type(row)], letter.case, letter.case)
     if isinstance(row, ThirdParty):
         require_shown(row, letter.outcome, day, on)
@@ -114,7 +114,7 @@ def require_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
 
 def take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
     """Register in the request that what the letter tells was told on `day`."""
-    row, name = sendings.told_field(letter)
+    row, name = sending_effects.told_field(letter)
     if isinstance(row, ThirdParty):
         tell_third_party(row, told_on=day, on=on, actor=actor, outcome=letter.outcome)
     elif isinstance(row, Outcome):
@@ -138,7 +138,7 @@ def _require_sendable(letter: Letter, before: date | None, now: date | None) -> 
         if why := why_unsendable(letter):
             raise DomainError(why)
     if now is not None and now > (before or date.min) and not letter.case.key.erased_at:
-        sendings.require_timely(letter, words_of(letter), now)
+        sending_effects.require_timely(letter, decrypt_letter(letter), now)
 
 
 def _require_unused(letter: Letter, was: date, day: date | None) -> None:

@@ -5,28 +5,37 @@ from datetime import date
 
 from django.db import transaction
 
-from disclosures.appeals import papers
-from disclosures.cases import related_rows
+from disclosures.appeals import letter_facts
+from disclosures.cases import prefetches
 from disclosures.cases.services.rows import locked, require_day
-from disclosures.deadlines.notices import is_of_earlier_term
-from disclosures.letters import added_figures, carrying, drafting, sendings, sources, values, visit_days, waiting
+from disclosures.deadlines.notice_dates import is_of_earlier_term
+from disclosures.letters import (
+    drafting,
+    fact_snapshots,
+    objection_period,
+    redraft_merge,
+    sending_effects,
+    typed_value_warnings,
+    values,
+    visit_days,
+)
 from disclosures.letters.drafting import Words, counted_from
 from disclosures.letters.facts import last_day_to_apply_on
 from disclosures.letters.named_blanks import NAMED
+from disclosures.letters.notified_values import told_in
+from disclosures.letters.services.encrypted_texts import decrypt_letter, seal_words
 from disclosures.letters.services.errors import NothingToTell, refuse_barred
-from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import ABOUT, Subject, subjects_of
-from disclosures.letters.told import told_in
 from disclosures.models import DisclosureRequest, Letter
 from disclosures.requesters.services.people import look_at_requester
-from nerima_core.common.repeated_reads import reading_once
+from nerima_core.common.request_cache import request_cache_scope
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import UNDELIVERED, Dispatch
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services import approvals, issues
-from nerima_core.dispatches.services.afterwards import correct_dispatch, correction_sentence, note_correction
+from nerima_core.dispatches.services import approvals, issuance
+from nerima_core.dispatches.services.after_issue import correct_dispatch, correction_sentence, note_correction
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.municipality import signature
 
 # What one may rewrite in a letter besides the texts of its sections.
@@ -70,27 +79,27 @@ def preview_letter(case: DisclosureRequest, about: str, person: Mapping[str, str
 def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
     """通知書等の再作成 from today's facts and layout. The old draft is dropped, and stays readable.
 
-    Number, day and what was typed are taken over (disclosures.letters.carrying). Raises NoLongerDraft, NothingToTell,
-    DomainError, NoLayout.
+    Number, day and what was typed are taken over (disclosures.letters.redraft_merge). Raises NoLongerDraft,
+    NothingToTell, DomainError, NoLayout.
     """
     old = locked_draft(letter, actor, "redraft_letter")
     subjects = [one for one in subjects_of(old.case) if one.is_told_by(old)]
     if not subjects:
         raise NothingToTell
     subject = next((one for one in subjects if one.organ == old.organ), subjects[0])
-    replaced = sendings.replaced_by(old)
+    replaced = sending_effects.replaced_by(old)
     approvals.void(Letter.PAPER_KIND, old, actor=actor, action="redraft_letter")
-    issues.drop(old, actor=actor, action="redraft_letter")
+    issuance.drop(old, actor=actor, action="redraft_letter")
     if (there := _standing_draft(old.case, subject)) is not None:
         return there
-    typed = words_of(old)
+    typed = decrypt_letter(old)
     if keeps_periods := replaced is not None and not replaced.is_returned:
-        sources.keep_periods(typed, replaced.paper_day)
+        fact_snapshots.keep_periods(typed, replaced.paper_day)
     new, words = _new_letter(old.case, subject, counted_from(old, typed), _look(old.case, subject, actor))
     if keeps_periods:
-        sources.keep_periods(words, new.paper_day)
+        fact_snapshots.keep_periods(words, new.paper_day)
         move_day(new, words, old.paper_day)
-    carrying.carry_over(typed, words, new.paper_day)
+    redraft_merge.carry_over(typed, words, new.paper_day)
     if replaced is not None and replaced.citation not in words["lead"]:
         words["lead"] = f"{correction_sentence(replaced)}\n{words['lead']}"
     new.number = old.number
@@ -112,22 +121,22 @@ def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Lett
         raise NothingToTell
     if _standing_draft(case, subject) is not None:
         raise DomainError("同じ通知書の下書きがあります。その下書きを取りやめてから、訂正の書類を作成してください。")
-    old = related_rows.copied(old, case)
+    old = prefetches.copied(old, case)
     return _correction(old, subject, sentence, on, _look(case, subject, actor)).store_as(actor, action="draft_letter")
 
 
 def _correction(old: Letter, subject: Subject, sentence: str, on: date, person: Mapping[str, str]) -> Letter:
-    typed, is_resent = words_of(old), old.stage == UNDELIVERED
+    typed, is_resent = decrypt_letter(old), old.stage == UNDELIVERED
     if is_resent and old.is_resent_as_issued:
         raise DomainError(
             "返戻された裁決書は、作り直しません。発出した裁決書に送付書を添えて再送し、送付を登録します。"
         )
     new, words = _new_letter(old.case, subject, on if is_resent else counted_from(old, typed), person)
-    if earlier := sendings.replaced_by(old):
+    if earlier := sending_effects.replaced_by(old):
         typed["lead"] = typed["lead"].replace(correction_sentence(earlier), "").strip()
-    carrying.carry_over(typed, words, new.paper_day)
+    redraft_merge.carry_over(typed, words, new.paper_day)
     if not is_resent:
-        sources.keep_periods(words, new.paper_day)
+        fact_snapshots.keep_periods(words, new.paper_day)
     offered = told_in(words, old.paper_day).offered_days
     move_day(new, words, on)
     visit_days.follow_date(new, words, old.paper_day, offered)
@@ -179,21 +188,21 @@ def apply_edits(
     """What `edit_letter` does to a draft, unsaved. Raises WrongDay, NoLayout, ValidationError."""
     if paper_day < row.case.received_on:
         require_day(row.case, "書類の日付", paper_day, paper_day)
-    words = words_of(row)
-    figures = added_figures.figures_in(words, paper_day)
+    words = decrypt_letter(row)
+    figures = typed_value_warnings.figures_in(words, paper_day)
     words |= {name: head[name] for name in (*HEAD, "seal") if name in head}
-    if "title" in head and carrying.has_own_title(words):
+    if "title" in head and redraft_merge.has_own_title(words):
         words["title"] = head["title"]
     for section in words["sections"]:
         section["text"] = texts.get(section["key"], section["text"])
     if rewritten := values.follow_text(words, paper_day):
         words[values.EDITED] = sorted(rewritten.union(words.get(values.EDITED, [])))
-    added_figures.note_added(words, figures, paper_day)
+    typed_value_warnings.note_added(words, figures, paper_day)
     if paper_day != row.paper_day:
         move_day(row, words, paper_day)
     for name, value in (entered or {}).items():
         values.enter(words, name, value)
-    sources.confirm_corrections(row, words, corrected)
+    fact_snapshots.confirm_corrections(row, words, corrected)
     row.number = number
     drafting.layout_of(row)  # a day without a layout could not be printed
     seal_words(row, words)
@@ -202,14 +211,14 @@ def apply_edits(
 @transaction.atomic
 def drop_letter(letter: Letter, *, actor: Actor) -> Letter:
     """通知書等の取りやめ: the draft stays, marked so. Raises NoLongerDraft."""
-    return issues.drop(locked_draft(letter, actor, "drop_letter"), actor=actor, action="drop_letter")
+    return issuance.drop(locked_draft(letter, actor, "drop_letter"), actor=actor, action="drop_letter")
 
 
 def locked_draft(letter: Letter, actor: Actor, action: str) -> Letter:
     """The draft as it stands, its request under lock."""
     case = locked(letter.case, actor, action)
     row = Letter.objects.select_related(*ABOUT, "organ").get(pk=letter.pk, case=case)
-    issues.require_draft(row)
+    issuance.require_draft(row)
     row.case = case
     return row
 
@@ -221,9 +230,9 @@ def move_day(letter: Letter, words: Words, day: date) -> None:
     after, signs = _counted_days(letter, words), signature(letter.organ, day)
     if words["issuer"] == signed:
         words["issuer"] = signs
-    if (stored := words.get(carrying.FACTS)) and stored["signature"][1] == signed:
+    if (stored := words.get(redraft_merge.FACTS)) and stored["signature"][1] == signed:
         stored["signature"][1] = signs
-    if words.get(carrying.FACTS, {}).get("rebut_by", ["", ""])[1]:  # a period that was set stays
+    if words.get(redraft_merge.FACTS, {}).get("rebut_by", ["", ""])[1]:  # a period that was set stays
         del before["rebut_by"]
     for name, old in before.items():
         if old and (new := after[name]):
@@ -257,12 +266,12 @@ def _move_value(words: Words, name: str, old: date, new: date, paper_day: date) 
                 section["text"] = section["text"].replace(format_date(old), format_date(new))
 
 
-@reading_once()
+@request_cache_scope()
 def compose(letter: Letter, person: Mapping[str, str]) -> Words:
     """Choose the layout of an unsaved letter, and give its words as the request has them now."""
     refuse_barred(letter.case, letter.kind)
     letter.layout_code = drafting.choose_code(letter)
-    return sources.with_snapshot(letter, carrying.with_digests(drafting.draft(letter, person)), person)
+    return fact_snapshots.with_snapshot(letter, redraft_merge.with_digests(drafting.draft(letter, person)), person)
 
 
 def _new_letter(
@@ -285,20 +294,22 @@ def _subject(case: DisclosureRequest, about: str) -> Subject:
 
 def _returned(case: DisclosureRequest, subject: Subject) -> Letter | None:
     """The letter about the same that came back."""
-    own = (
-        one for one in related_rows.every(case, "letters") if one.stage == UNDELIVERED and one.organ == subject.organ
-    )
+    own = (one for one in prefetches.every(case, "letters") if one.stage == UNDELIVERED and one.organ == subject.organ)
     return next((one for one in own if subject.is_told_by(one) and not is_of_earlier_term(case, one)), None)
 
 
 def _counted_days(letter: Letter, words: Words) -> dict[str, date | None]:
     """By the name of the value."""
     since = counted_from(letter, words)
-    first = waiting.execution_day(letter, waiting.waits_since(letter)) if letter.is_to_third_party else None
+    first = (
+        objection_period.execution_day(letter, objection_period.waits_since(letter))
+        if letter.is_to_third_party
+        else None
+    )
     return {
         "apply_by": last_day_to_apply_on(letter.case, since),
         "execute_on": first,
-        "rebut_by": papers.proposed_reply_day(letter, since),
+        "rebut_by": letter_facts.proposed_reply_day(letter, since),
     }
 
 

@@ -3,12 +3,12 @@
 from collections.abc import Iterable
 from datetime import date
 
-from disclosures.letters.gaps import why_barred
+from disclosures.letters.validation import why_barred
 from disclosures.models import DisclosureRequest
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import FactsChanged
-from nerima_core.web.obstacles import Obstacle
+from nerima_core.history.fact_snapshots import FactsChanged
+from nerima_core.web.blockers import Blocker
 
 
 class NothingToTell(DomainError):
@@ -20,7 +20,7 @@ class NothingToTell(DomainError):
 class Incomplete(DomainError):
     """書かれていない項目: what the letter must say, or words to be filled in."""
 
-    def __init__(self, gaps: Iterable[Obstacle]) -> None:
+    def __init__(self, gaps: Iterable[Blocker]) -> None:
         problems = dict.fromkeys(f"{gap.label}（{gap.words.removesuffix('。')}）" for gap in gaps)
         super().__init__(f"つぎの項目に未記入または誤りがあるため、発出できません：{'、'.join(problems)}")
 

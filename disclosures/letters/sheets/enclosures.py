@@ -1,6 +1,6 @@
 """The form that goes out with a letter and comes back filled in: the 申出書 of a disclosure, a third party's 意見書."""
 
-from disclosures.cases.holders import is_outside_the_act
+from disclosures.cases.responsible_organs import is_outside_the_act
 from disclosures.cases.sheets.request_form import APPLICATION, OPINION, blank_form
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.letters.drafting import CONTACT, Words, counted_from, tells_disclosure
@@ -10,7 +10,7 @@ from disclosures.models import Letter, LetterKind, OutcomeKind
 from nerima_core.common.regime import Regime
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.municipality import organ_name
-from nerima_core.printing.prose.cleaning import BAR
+from nerima_core.printing.prose.paste_cleanup import BAR
 
 
 def enclosure_of(letter: Letter) -> str:

@@ -12,18 +12,18 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from disclosures.letters import drafting, guidance, layout_blanks, offer, scopes
-from disclosures.letters.services.issues import SHEET
-from disclosures.letters.services.texts import open_letter
+from disclosures.letters import drafting, execution_terms, guidance, layout_blanks, placeholder_scopes
+from disclosures.letters.services.encrypted_texts import open_letter
+from disclosures.letters.services.issuance import SHEET
 from disclosures.letters.subjects import ABOUT
 from disclosures.letters.visit_days import rule_of
 from disclosures.models import Letter
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.files import issued
-from nerima_core.history.writing import SYSTEM
-from nerima_core.printing.prose.cleaning import clean
-from nerima_core.printing.prose.setting import pieces
+from nerima_core.files import issued_pdfs
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.typesetting import pieces
 from nerima_core.printing.sheets import Sheet, register
 
 LETTER, ADDRESS = SHEET, "address-page"
@@ -36,7 +36,7 @@ _ESSENTIALS = (
     "{appeal}", "審査請求", "訴え", "{reason}", "{withheld}", "{execution}", "{application}", "{apply_by}",
     "{due}", "{extension_days}", "{extension_reason}", "{mass_reason}", "{part_by}", "{rest_by}", "{whole_by}",
     "{information}", "{answer_by}", "{execute_on}", "{transferred_to}", "{ruling}", "{ruling_reason}",
-    *offer.ITEMS, "{wish_granted}", "{wish_refused}", "{wish_open}",
+    *execution_terms.ITEMS, "{wish_granted}", "{wish_refused}", "{wish_open}",
 )  # fmt: skip
 
 
@@ -136,11 +136,11 @@ def register_letters() -> None:
     letter = Sheet(LETTER, "通知書等", "disclosures/_sheet_letter.html", context=context, **shared)
     editing: dict[str, Any] = {
         "sample": drafting.sample,
-        "placeholders": scopes.placeholders,
+        "placeholders": placeholder_scopes.placeholders,
         "part_text": layout_blanks.with_names,
         "part_labels": _PART_LABELS,
-        "part_fault": partial(scopes.fault_of, essentials=_ESSENTIALS),
+        "part_fault": partial(placeholder_scopes.fault_of, essentials=_ESSENTIALS),
     }
     register(replace(letter, family=drafting.FAMILY, layout_code=drafting.code_of, essentials=_ESSENTIALS, **editing))
-    issued.register(LETTER, issued_on=lambda row: row.issued_on)
+    issued_pdfs.register(LETTER, issued_on=lambda row: row.issued_on)
     register(Sheet(ADDRESS, "宛名", "disclosures/_sheet_address.html", context=address_context, **shared))

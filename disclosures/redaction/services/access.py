@@ -4,7 +4,7 @@ from django.utils import timezone
 
 from disclosures.cases.services.rows import RowTakenBack, require
 from disclosures.models import DisclosureRequest, Document, Look
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import User
 
 

@@ -15,15 +15,15 @@ from disclosures.models import Copy, CopyState, Document
 from disclosures.redaction import storage
 from disclosures.redaction.comparison import touched_characters
 from disclosures.redaction.copies import UnfitCopy
-from disclosures.redaction.drafts import BURN, READ, Draft
+from disclosures.redaction.copy_status import BURN, READ, Draft
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.search import black_boxes
 from disclosures.redaction.services.access import locked, note_opening, reloaded
 from nerima_core.common import municipality, progress
-from nerima_core.files import issued
-from nerima_core.files.blackout.copies import Compared, Sheet, Tone, burn
+from nerima_core.files import issued_pdfs
 from nerima_core.files.redaction import examine
 from nerima_core.files.redaction.findings import Hidden
+from nerima_core.files.redaction_engine.burn_in import Compared, Sheet, Tone, burn
 from nerima_core.files.storage import digest_of
 from nerima_core.history.errors import DomainError
 from nerima_core.notices import jobs
@@ -137,7 +137,7 @@ def download_approved_copy(document: Document, *, actor: User) -> bytes:
     draft = Draft(document)
     if (why := draft.why_not_deliverable()) or draft.copy is None:
         raise DomainError(why)
-    content = issued.unsealed(draft.copy.file)
+    content = issued_pdfs.unsealed(draft.copy.file)
     note_opening(document, "交付用の写しのダウンロード", actor=actor, action="download_approved_copy")
     return content
 
@@ -148,7 +148,7 @@ def download_handed_copy(document: Document, *, version: int | None, actor: User
     copy = next((one for one in Draft(document).handed if one.version == version), None)
     if copy is None:
         raise DomainError("この版の写しは、交付されていません。「原本と写し」のページから選択してください。")
-    content = issued.unsealed(copy.file)
+    content = issued_pdfs.unsealed(copy.file)
     note_opening(document, "交付済みの写しの控えのダウンロード", actor=actor, action="download_approved_copy")
     return content
 
@@ -172,7 +172,7 @@ def tell_checkers(draft: Draft, words: str, *, but: User | None = None, once: bo
 def _sheets(document: Document) -> list[Sheet]:
     black = black_boxes(document)
     pages = list(pages_of(document).filter(is_excluded=False).select_related("original__file"))
-    contents = {page.original_id: partial(issued.unsealed, page.original.file) for page in pages}
+    contents = {page.original_id: partial(issued_pdfs.unsealed, page.original.file) for page in pages}
     touched = {
         page.pk: touched_characters(text, black[page.pk])
         for page, text in storage.texts_of(page for page in pages if page.pk in black)

@@ -8,14 +8,14 @@ from django.db import transaction
 from django.utils import timezone
 
 from disclosures.models import Copy, Document, Mark, MarkState, OriginalPage, RedactionEdit, Withholding
-from disclosures.redaction.drafts import Draft
+from disclosures.redaction.copy_status import Draft
 from disclosures.redaction.marks import hidden_words, pages_of
 from disclosures.redaction.services.access import locked
 from disclosures.redaction.services.exposures import record_exposures
 from disclosures.redaction.services.findings import follow_new_marks, settled_copies
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 _TABLES: dict[str, Any] = {model.__name__: model for model in (Mark, OriginalPage, Withholding)}
 

@@ -11,9 +11,9 @@ from disclosures.cases.services.entries import enter, write
 from disclosures.cases.services.rows import locked
 from disclosures.models import CaseNote, DisclosureRequest, NoteKind
 from disclosures.redaction.exposures import Exposure, Exposures, find_in_sent_letters
-from nerima_core.files.blackout.characters import folded
+from nerima_core.files.redaction_engine.characters import folded
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 SETTLE = "settle_exposures"
 

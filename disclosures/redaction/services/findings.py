@@ -12,13 +12,13 @@ from disclosures.cases.services.entries import write
 from disclosures.models import Copy, CopyState, DisclosureRequest, Document
 from disclosures.models.redaction import HANDED
 from disclosures.redaction.comparison import Confirmation, Finding, confirmations_of, findings_of
-from disclosures.redaction.drafts import Draft
+from disclosures.redaction.copy_status import Draft
 from disclosures.redaction.exposures import Exposure
 from disclosures.redaction.services.access import locked
 from disclosures.redaction.services.copies import shown_copy, tell_checkers
 from disclosures.redaction.services.originals import attach_original
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import User
 from nerima_core.printing import pdf
 

@@ -13,15 +13,15 @@ from django.db import transaction
 from disclosures.models import Document, Mark, MarkState, OriginalPage
 from disclosures.redaction import storage
 from disclosures.redaction.marks import MM, Content, content_of, covers, marks_in, marks_of, pages_of, size_of
-from disclosures.redaction.parts import same_parts
 from disclosures.redaction.search import hits_in, near_hits_in
 from disclosures.redaction.services.copies import shown_copy, submit_copy
 from disclosures.redaction.services.edits import Edit, Overtaken
-from nerima_core.files.blackout.characters import Character
-from nerima_core.files.blackout.geometry import Box, around, unturned
-from nerima_core.files.blackout.words import LONGEST_WORD, passage_at, word_at
+from disclosures.redaction.withheld_parts import same_parts
+from nerima_core.files.redaction_engine.characters import Character
+from nerima_core.files.redaction_engine.geometry import Box, bounding_box, unturned
+from nerima_core.files.redaction_engine.word_search import LONGEST_WORD, passage_at, word_at
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 
@@ -61,7 +61,7 @@ def mark_characters(
     if not chosen:
         raise DomainError("文字が選択されていません。読み取れないページでは、枠で囲んでください。")
     lines = [[one.box for one in line] for _, line in groupby(chosen, lambda one: one.line)]
-    _cover(edit, row, [_under(row, [around(line).grown(_MARGIN) for line in lines])], part)
+    _cover(edit, row, [_under(row, [bounding_box(line).grown(_MARGIN) for line in lines])], part)
     edit.save()
 
 

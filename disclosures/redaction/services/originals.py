@@ -10,18 +10,18 @@ from disclosures.cases.services.rows import RowTakenBack
 from disclosures.models import Document, MarkState, Original, OriginalPage, Reading
 from disclosures.models.redaction import HANDED
 from disclosures.redaction import storage
-from disclosures.redaction.drafts import READ, Draft
+from disclosures.redaction.copy_status import READ, Draft
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.services.access import locked
-from nerima_core.files.blackout.geometry import Size
-from nerima_core.files.blackout.originals import page_sizes
 from nerima_core.files.errors import FileRefused
 from nerima_core.files.models import StoredFile
+from nerima_core.files.redaction_engine.geometry import Size
+from nerima_core.files.redaction_engine.originals import page_sizes
 from nerima_core.files.services import plain_name
 from nerima_core.files.storage import digest_of
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices import jobs
 from nerima_core.notices.models import JobState
 from nerima_core.organization import rules

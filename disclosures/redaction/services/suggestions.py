@@ -21,16 +21,16 @@ from disclosures.models import (
 )
 from disclosures.redaction import storage
 from disclosures.redaction.marks import Content, content_of, covers, hidden_words, keyed, marks_in, own_words, pages_of
-from disclosures.redaction.parts import same_parts
 from disclosures.redaction.services.access import reloaded
+from disclosures.redaction.withheld_parts import same_parts
 from nerima_core.common import municipality
-from nerima_core.files import issued
-from nerima_core.files.blackout.characters import PageText
-from nerima_core.files.blackout.suggestions import DOUBTS, Known, Suggestion, suggest
-from nerima_core.files.blackout.texts import read_pages
+from nerima_core.files import issued_pdfs
 from nerima_core.files.errors import FileRefused
+from nerima_core.files.redaction_engine.characters import PageText
+from nerima_core.files.redaction_engine.page_reader import read_pages
+from nerima_core.files.redaction_engine.suggestions import DOUBTS, Known, Suggestion, suggest
 from nerima_core.history import bulk
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import User
 
 _ACTION = "read_originals"
@@ -44,7 +44,7 @@ def read_waiting_pages(document: Document, report: Callable[[int, int], None]) -
     done = 0
     report(done, len(waiting))
     for original in dict.fromkeys(page.original for page in waiting):
-        content = issued.unsealed(original.file)
+        content = issued_pdfs.unsealed(original.file)
         for batch in batched([page for page in waiting if page.original == original], _BATCH):
             texts = _read(document, content, batch)
             _keep(document, dict(zip((page.pk for page in batch), texts, strict=True)), suggest(texts, known))

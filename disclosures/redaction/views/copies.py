@@ -8,19 +8,19 @@ from django.views.decorators.http import require_GET
 
 from disclosures.models import Document
 from disclosures.redaction import storage
-from disclosures.redaction.drafts import BURN, Draft
+from disclosures.redaction.copy_status import BURN, Draft
+from disclosures.redaction.editor_context import dismissed_of, findings_shown, proofs_of
 from disclosures.redaction.forms import ApproveCopyForm, ConfirmFindingsForm, MarkFindingsForm, ReturnCopyForm
-from disclosures.redaction.letters import page_list
-from disclosures.redaction.screens import dismissed_of, findings_shown, proofs_of
+from disclosures.redaction.ocr_warnings import warning_for_checker
+from disclosures.redaction.page_references import page_list
 from disclosures.redaction.services import copies as services
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.services.findings import confirm_findings
 from disclosures.redaction.services.marks import mark_findings
-from disclosures.redaction.unreadable_letters import warning_for_checker
 from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
 from disclosures.requesters.views.guarding import confidential
-from nerima_core.common.text import row_number
-from nerima_core.common.views import answer_form, download
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import download, render_form
 from nerima_core.organization import rules
 
 _ACTIONS = [
@@ -67,7 +67,7 @@ def _page(request: Any, document: Document, refused: Any = None) -> HttpResponse
             "why_not": draft.why_not_deliverable(),
             "differs_from_letter": bool(draft.told_pages) and draft.told_pages != draft.named_pages,
         }
-    return answer_form(request, "disclosures/redaction/copy.html", context, invalid=refused is not None)
+    return render_form(request, "disclosures/redaction/copy.html", context, invalid=refused is not None)
 
 
 class CopyFormView(DocumentFormView):
@@ -148,7 +148,7 @@ def download_approved_copy(request: Any, pk: int) -> HttpResponse:
     """No draft can be downloaded."""
     document = find_document(request, "download_approved_copy", pk)
     if "handed" in request.GET:
-        content = services.download_handed_copy(document, version=row_number(request.GET["handed"]), actor=request.user)
+        content = services.download_handed_copy(document, version=parse_pk(request.GET["handed"]), actor=request.user)
         return download(content, f"{document}の交付済みの写し（控え）.pdf", "application/pdf")
     content = services.download_approved_copy(document, actor=request.user)
     return download(content, f"{document}の写し.pdf", "application/pdf")

@@ -11,17 +11,17 @@ from django.views.decorators.http import require_GET
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import Document, RequestStatus, Tone
 from disclosures.redaction import forms
-from disclosures.redaction.drafts import BURN, READ, Draft
+from disclosures.redaction.copy_status import BURN, READ, Draft
+from disclosures.redaction.editor_context import Screen
 from disclosures.redaction.marks import pages_of, size_of
-from disclosures.redaction.screens import Screen
 from disclosures.redaction.services import copies, edits, marks, originals
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
 from disclosures.requesters.views.guarding import confidential
-from nerima_core.common.text import row_number
-from nerima_core.common.views import go_to
-from nerima_core.files.blackout.geometry import turned
-from nerima_core.files.blackout.texts import missing_extras
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect
+from nerima_core.files.redaction_engine.geometry import turned
+from nerima_core.files.redaction_engine.page_reader import missing_extras
 from nerima_core.organization import rules
 
 
@@ -37,10 +37,8 @@ def edit_redaction(request: Any, pk: int) -> HttpResponse:
     """`?page=` is a page's place, `?mark=` the selected mark, `?part=` the part that new marks get."""
     draft = Draft(find_document(request, "edit_redaction", pk))
     if not draft.leaves:
-        return go_to(request, draft.document)
-    return _editor(
-        request, Screen(draft, *(row_number(request.GET.get(name, "")) for name in ("page", "mark", "part")))
-    )
+        return htmx_redirect(request, draft.document)
+    return _editor(request, Screen(draft, *(parse_pk(request.GET.get(name, "")) for name in ("page", "mark", "part"))))
 
 
 def _editor(request: Any, screen: Screen, refused: Any = None) -> HttpResponse:
@@ -89,7 +87,7 @@ class EditorStepView(DocumentFormView):
     success_message = ""
 
     def _sent(self, name: str) -> int | None:
-        return row_number(self.request.POST.get(name, ""))
+        return parse_pk(self.request.POST.get(name, ""))
 
     def _place(self, draft: Draft, page: int | None) -> int | None:
         return next((leaf.place for leaf in draft.leaves if leaf.pk == (page or self._sent("page"))), None)
@@ -105,7 +103,7 @@ class EditorStepView(DocumentFormView):
         rules.require(self.user, "edit_redaction", self.object)
         draft = Draft(self.object)
         if not draft.leaves:
-            return go_to(self.request, self.object)
+            return htmx_redirect(self.request, self.object)
         screen = Screen(draft, self._place(draft, None), self._sent("mark"), self._sent("part"))
         return _editor(self.request, screen, form)
 

@@ -7,13 +7,15 @@ from django import forms
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.redaction.exposures import Exposures
 from disclosures.redaction.services.exposures import Settlement, settle_exposures
-from nerima_core.web.forms import CaseForm, text_box
+from nerima_core.web.forms import TwoColumnForm, textarea_field
 
 
-class SettlementForm(CaseForm):
+class SettlementForm(TwoColumnForm):
     seen = forms.IntegerField(widget=forms.HiddenInput)
     settlement = forms.ChoiceField(label="対応", choices=Settlement.choices, widget=forms.RadioSelect)
-    text = text_box("事故の受付番号、または漏えいに当たらない理由", help_text="対応記録に、暗号化して保存します。")
+    text = textarea_field(
+        "事故の受付番号、または漏えいに当たらない理由", help_text="対応記録に、暗号化して保存します。"
+    )
 
 
 class SettleExposuresView(RequestFormView):

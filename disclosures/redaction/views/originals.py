@@ -8,18 +8,18 @@ from django.views.decorators.http import require_GET
 
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.redaction import storage
-from disclosures.redaction.drafts import READ, Draft
+from disclosures.redaction.copy_status import READ, Draft
 from disclosures.redaction.forms import OriginalForm
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.services import originals as services
 from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.views.base import DocumentFormView, find_document, page_context
 from disclosures.requesters.views.guarding import confidential
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.common.views import download
-from nerima_core.files import issued
-from nerima_core.files.blackout.geometry import TURNS
+from nerima_core.files import issued_pdfs
 from nerima_core.files.errors import FileRefused
+from nerima_core.files.redaction_engine.geometry import TURNS
 from nerima_core.organization import rules
 
 _ACTIONS = ["attach_original", "remove_original", "edit_redaction", "view_copy", "download_approved_copy"]
@@ -71,7 +71,7 @@ def download_original(request: Any, pk: int, row: int) -> HttpResponse:
     """The file as it was uploaded. It is only handed over: nobody has looked for scripts in it."""
     document = find_document(request, "download_original", pk)
     original = get_object_or_404(document.originals.standing(), pk=row)
-    content = issued.unsealed(original.file)
+    content = issued_pdfs.unsealed(original.file)
     note_opening(document, "原本のダウンロード", actor=request.user, action="download_original")
     return download(content, original.opened("name"), "application/octet-stream")
 
@@ -83,6 +83,6 @@ def original_picture(request: Any, pk: int, row: int) -> HttpResponse:
     document = find_document(request, "original_picture", pk)
     page = get_object_or_404(pages_of(document).select_related("original__file"), pk=row)
     note_opening(document, "原本の閲覧", actor=request.user, action="original_picture", is_daily=True)
-    turn = row_number(request.GET.get("turn", ""))
+    turn = parse_pk(request.GET.get("turn", ""))
     png = storage.picture(page.original.file, page.number, document.case.key, turn if turn in TURNS else page.turn)
     return HttpResponse(png, content_type="image/png")

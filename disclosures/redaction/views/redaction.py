@@ -8,11 +8,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
 from disclosures.redaction.check_forms import ConfirmPagesForm, FlattenForm, RedactionForm
-from disclosures.redaction.services import redacting
-from nerima_core.common.views import answer_form, download, go_to
+from disclosures.redaction.services import upload_checks
+from nerima_core.common.views import download, htmx_redirect, render_form
 from nerima_core.files.errors import FileRefused
 from nerima_core.files.private import LIFETIME_WORDS, PrivateFolder
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 
 MOST_PAGES = 100  # what a clerk can confirm page by page; the command takes more
 
@@ -25,11 +25,11 @@ class CheckRedactionView(ServiceFormView):
 
     def perform(self, form: Any) -> Any:
         upload = form.cleaned_data["file"]
-        return redacting.check_redaction(upload.name, upload.read(), most_pages=MOST_PAGES, actor=self.user)
+        return upload_checks.check_redaction(upload.name, upload.read(), most_pages=MOST_PAGES, actor=self.user)
 
     def succeed(self, result: Any) -> HttpResponse:
         if result.job:
-            return go_to(self.request, "view_job", pk=result.job.pk)
+            return htmx_redirect(self.request, "view_job", pk=result.job.pk)
         return _page(self.request, result, RedactionForm())
 
     def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
@@ -40,14 +40,14 @@ class CheckRedactionView(ServiceFormView):
 def view_redaction(request: Any, key: UUID) -> HttpResponse:
     """The result of a check; with a copy its pages, and the download once each is confirmed."""
     folder = PrivateFolder.of(request.user, key)
-    check = redacting.read_check(folder)
+    check = upload_checks.read_check(folder)
     if not check.copy_pages:
         return _page(request, check, RedactionForm())
     form = ConfirmPagesForm(request.POST if request.method == "POST" else None, count=check.copy_pages)
     if form.is_valid():
-        return download(redacting.download_copy(folder, actor=request.user), "交付用の写し.pdf", "application/pdf")
+        return download(upload_checks.download_copy(folder, actor=request.user), "交付用の写し.pdf", "application/pdf")
     context = {"check": check, "form": form, "lifetime": LIFETIME_WORDS}
-    return answer_form(request, "disclosures/confirm_copy.html", context, invalid=form.is_bound)
+    return render_form(request, "disclosures/confirm_copy.html", context, invalid=form.is_bound)
 
 
 @require_POST
@@ -55,10 +55,10 @@ def flatten_copy(request: Any, key: UUID) -> HttpResponse:
     """交付用の写しの作成."""
     folder, form = PrivateFolder.of(request.user, key), FlattenForm(request.POST)
     if not form.is_valid():
-        return _page(request, redacting.read_check(folder), RedactionForm(), form)
+        return _page(request, upload_checks.read_check(folder), RedactionForm(), form)
     tone = form.cleaned_data["colour"]
-    job = redacting.flatten_copy(folder, colour=tone == "colour", mono=tone == "mono", actor=request.user)
-    return go_to(request, "view_job", pk=job.pk)
+    job = upload_checks.flatten_copy(folder, colour=tone == "colour", mono=tone == "mono", actor=request.user)
+    return htmx_redirect(request, "view_job", pk=job.pk)
 
 
 @require_GET
@@ -72,10 +72,10 @@ def copy_page(request: Any, key: UUID, number: int) -> HttpResponse:
 
 
 def _page(
-    request: Any, check: redacting.Check | None, form: RedactionForm, flatten_form: FlattenForm | None = None
+    request: Any, check: upload_checks.Check | None, form: RedactionForm, flatten_form: FlattenForm | None = None
 ) -> HttpResponse:
     flatten_form = flatten_form or FlattenForm()
     context = {"form": form, "check": check, "flatten_form": flatten_form, "lifetime": LIFETIME_WORDS}
     context["is_unjudged"] = bool(check and check.findings and all(one.is_unjudged for one in check.findings))
     is_invalid = bool(form.errors or flatten_form.errors)
-    return answer_form(request, "disclosures/check_redaction.html", context, invalid=is_invalid)
+    return render_form(request, "disclosures/check_redaction.html", context, invalid=is_invalid)

@@ -10,7 +10,7 @@ from disclosures.decisions.services.deciding import end_by_death, remove_outcome
 from disclosures.models import DisclosureRequest, LetterKind, OutcomeKind, RequestStatus
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 @transaction.atomic

@@ -16,14 +16,14 @@ from django.db.models.signals import pre_save
 
 from disclosures.models import AppealParty, DisclosureRequest, Look, RequesterIdentity, ThirdParty
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
-from disclosures.requesters.services import spellings, trail_texts
-from disclosures.requesters.services.spellings import Parts
+from disclosures.requesters.services import name_patterns, trail_texts
+from disclosures.requesters.services.name_patterns import Parts
 from nerima_core.history import actions
 from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.history.encrypted_texts import is_clear, keyed_columns
 from nerima_core.history.errors import DomainError
-from nerima_core.history.keyed_texts import is_clear, keyed_columns
 from nerima_core.history.sealed import STAND_IN, SealedField
-from nerima_core.history.writing import current_write
+from nerima_core.history.write_context import current_write
 from registry.disposal.models import DisposalItem
 
 REASON = "reason"
@@ -131,12 +131,12 @@ def clear_texts(case: DisclosureRequest) -> Iterator[tuple[str, str, bool]]:
 def left_in_trail(case: DisclosureRequest) -> list[str]:
     """Which of 氏名, 住所 and 電話番号 of the request's people stand whole and in clear anywhere in the trail."""
     texts = trail_texts.keys()
-    return sorted({what for person in _people(case) for what, key in spellings.whole_keys(person) if key in texts})
+    return sorted({what for person in _people(case) for what, key in name_patterns.whole_keys(person) if key in texts})
 
 
 def names_somebody(pattern: re.Pattern[str] | None, text: str) -> bool:
     """Whatever its width, its kana, the forms of its kanji, and what stands between its letters."""
-    return pattern is not None and pattern.search(spellings.searchable(text)) is not None
+    return pattern is not None and pattern.search(name_patterns.searchable(text)) is not None
 
 
 def pattern_of(case: DisclosureRequest, level: Parts = Parts.WORDS) -> re.Pattern[str] | None:
@@ -145,14 +145,14 @@ def pattern_of(case: DisclosureRequest, level: Parts = Parts.WORDS) -> re.Patter
     None without any, and once the request is erased. One statement.
     """
     try:
-        words = {word for person in _people(case) for word in spellings.patterns(person, level)}
+        words = {word for person in _people(case) for word in name_patterns.patterns(person, level)}
     except CaseKeyErased:
         return None
     return re.compile("|".join(sorted(words))) if words else None
 
 
 def _people(case: DisclosureRequest) -> Iterator[dict[str, str]]:
-    columns = (*spellings.NAMES, *spellings.ADDRESSES, "birth_date")
+    columns = (*name_patterns.NAMES, *name_patterns.ADDRESSES, "birth_date")
     first, *others = (
         model.history.filter(case=case.pk)
         .order_by()

@@ -9,7 +9,7 @@ from disclosures.cases.services.entries import enter
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.models import WISH_NOTES, CaseNote, DisclosureRequest
 from disclosures.models.reference import Authority, authority_of
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 
 def is_by_mandate(case: DisclosureRequest) -> bool:

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.services.entries import enter
 from disclosures.cases.services.rows import locked, require
 from disclosures.models import (
@@ -26,9 +26,9 @@ from disclosures.models.reference import Authority, authority_of
 from disclosures.requesters import birth_dates
 from disclosures.requesters.services import names
 from nerima_core.common.regime import Regime
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common.request_cache import request_cached
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import User
 
 PERSON = ("name", "kana", "postcode", "address", "phone", "principal_name", "principal_address", "birth_date")
@@ -150,7 +150,7 @@ def _read(case: DisclosureRequest, purpose: str, actor: Actor, action: str, reas
     return person_of(case)
 
 
-@read_once
+@request_cached
 def person_of(case: DisclosureRequest) -> dict[str, str]:
     """PERSON in clear, for a comparison. No look is logged: whoever shows any of it logs one. Raises CaseKeyErased."""
     identity = RequesterIdentity.objects.get(case=case)
@@ -165,7 +165,7 @@ def unproven(case: DisclosureRequest) -> list[str]:
     """
     if case.transferred_on is not None:
         return []
-    kinds = [row.kind for row in related_rows.standing(case, "proofs")]
+    kinds = [row.kind for row in prefetches.standing(case, "proofs")]
     papers = {(kind.proves, kind.fresh_days) for kind in kinds}
     seen = {proves for proves, _ in papers}
     # A proof of identity that must be recent is the set of 令第22条第2項: a copy with a 住民票の写し.

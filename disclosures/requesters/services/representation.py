@@ -13,7 +13,7 @@ from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
 from nerima_core.common.regime import Regime
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 _REASON = "代理人の資格喪失の届出によるみなし取下げ（令第22条第5項）"
 

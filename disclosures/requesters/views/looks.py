@@ -9,7 +9,7 @@ from disclosures.cases import narrowing
 from disclosures.cases.numbers import read
 from disclosures.cases.views.number_columns import number_options
 from disclosures.models import Look
-from nerima_core.web.columns import DATE, Column, Kind
+from nerima_core.web.columns import DATE, Column, ColumnKind
 from nerima_core.web.filters import ParameterFilter, SearchFilter, YearParameter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
@@ -26,7 +26,11 @@ class LookListView(ListView):
     columns = [
         Column("閲覧日時", "looked_at", DATE, export_label="見た日時"),
         Column(
-            "閲覧者", lambda row: row.user or "システム", export_label="見た人", expression=_VIEWER, kind=Kind.CHOICE
+            "閲覧者",
+            lambda row: row.user or "システム",
+            export_label="見た人",
+            expression=_VIEWER,
+            kind=ColumnKind.CHOICE,
         ),
         Column(
             "開示等請求",

@@ -7,9 +7,9 @@ from django.http import HttpResponse
 
 from disclosures.requesters.services import name_searches
 from disclosures.requesters.views.guarding import ConfidentialMixin
-from nerima_core.common.views import answer_form
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.common.views import render_form
 from nerima_core.web.forms import StepForm
+from nerima_core.web.service_views import ServiceFormView
 
 
 class NameSearchForm(StepForm):
@@ -40,7 +40,7 @@ class FindRequestsView(ConfidentialMixin, ServiceFormView):
     def succeed(self, result: Any) -> HttpResponse:
         """The result is the response itself: no URL shows it again."""
         context = self.get_context_data(found=result, has_searched=True)
-        return answer_form(self.request, self.template_name, context, invalid=False)
+        return render_form(self.request, self.template_name, context, invalid=False)
 
     def get_back_url(self) -> str:
         """The list."""

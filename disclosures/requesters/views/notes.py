@@ -3,7 +3,7 @@
 from django import forms
 from django.utils import timezone
 
-from disclosures.cases import related_rows
+from disclosures.cases import prefetches
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.rows import RemovalView
 from disclosures.models import WISH_NOTES, DisclosureRequest, NoteKind
@@ -11,28 +11,30 @@ from disclosures.requesters.services import notes
 from disclosures.requesters.views.reading import opened
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
-from nerima_core.web.forms import CaseForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, date_field, textarea_field
 
 
 def notes_panel(request: SignedInRequest, case: DisclosureRequest) -> dict[str, object]:
     """An auditor reads their days and kinds."""
     reads = rules.may(request.user, "view_letter")
-    return {"case_notes": [(row, opened(row, "text", reads=reads)) for row in related_rows.standing(case, "notes")]}
+    return {"case_notes": [(row, opened(row, "text", reads=reads)) for row in prefetches.standing(case, "notes")]}
 
 
-class NoteForm(CaseForm):
+class NoteForm(TwoColumnForm):
     kind = forms.ChoiceField(
         label="種別", choices=[one for one in NoteKind.choices if one[0] not in WISH_NOTES], widget=forms.RadioSelect
     )
-    happened_on = day_box("対応した日", initial=timezone.localdate)
-    text = text_box("内容", 4, help_text="暗号化して保存し、請求とともに消去します。")
+    happened_on = date_field("対応した日", initial=timezone.localdate)
+    text = textarea_field("内容", 4, help_text="暗号化して保存し、請求とともに消去します。")
 
 
 class WishForm(NoteForm):
     kind = forms.ChoiceField(
         label="確認の有無", choices=[(one, one.label) for one in WISH_NOTES], widget=forms.RadioSelect
     )
-    text = text_box("確認の方法と結果、または確認していない理由", help_text="例：本人に電話し、委任の事実を確認した。")
+    text = textarea_field(
+        "確認の方法と結果、または確認していない理由", help_text="例：本人に電話し、委任の事実を確認した。"
+    )
 
 
 class AddNoteView(RequestFormView):

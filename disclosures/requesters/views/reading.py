@@ -4,10 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
-from disclosures.appeals.decisions import Part, ruled_parts
-from disclosures.cases import related_rows
+from disclosures.appeals.current_decision import DecryptedPart, ruled_parts
+from disclosures.cases import prefetches
 from disclosures.decisions.answered_documents import ShownPart
-from disclosures.execution.prices import Quantity, quantity_of
+from disclosures.execution.copy_prices import Quantity, quantity_of
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, Withholding
 from nerima_core.history.casekeys import CaseKeyErased
@@ -51,9 +51,9 @@ def documents_shown(
         return []
     own = Document.objects.filter(case=case).values_list("pk", flat=True)
     opens = set(rules.permitted(own, user, "view_document")) if user else {row.pk for row in rows}
-    attached = {one.document_id for one in related_rows.standing(case, "originals")}
+    attached = {one.document_id for one in prefetches.standing(case, "originals")}
     parts: dict[int, list[ShownPart]] = {}
-    for one in related_rows.standing(case, "withholdings"):
+    for one in prefetches.standing(case, "withholdings"):
         parts.setdefault(one.document_id, []).append(_part(one, reads=reads))
     for row in rows:
         row.has_originals, row.may_open = row.pk in attached, row.pk in opens
@@ -64,7 +64,7 @@ def documents_shown(
     ]
 
 
-def _ruled(shown: ShownDocument, parts: Iterable[Part], note: str, *, reads: bool) -> ShownDocument:
+def _ruled(shown: ShownDocument, parts: Iterable[DecryptedPart], note: str, *, reads: bool) -> ShownDocument:
     withheld = [
         ShownPart(one.part if reads else "", one.reason if reads else "", one.ground.article if one.ground else "")
         for one in parts

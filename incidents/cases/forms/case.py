@@ -10,10 +10,10 @@ from django.utils import timezone
 from incidents.cases import sharing
 from incidents.cases.forms.contractors import ask_company
 from incidents.cases.forms.counts import CountField
+from incidents.cases.forms.date_corrections import MovedDaysForm
 from incidents.cases.forms.facts import OPEN_QUESTIONS, UNKNOWN, IncidentForm, day_box
 from incidents.cases.forms.first_contact import FirstContactForm
 from incidents.cases.forms.items import ANSWER, ItemsForm
-from incidents.cases.forms.moved_days import MovedDaysForm
 from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
 from incidents.models import ActorKind, Incident, Recovery
@@ -23,9 +23,9 @@ from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import PartialDate, Precision
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
-from nerima_core.web.conditional import AskingRadios, AskingSelect, ConditionalForm, Group
-from nerima_core.web.forms import Section, text_box
-from nerima_core.web.new_sections import may_add
+from nerima_core.web.conditional_forms import AskingRadios, AskingSelect, ConditionalForm, Group
+from nerima_core.web.forms import Section, textarea_field
+from nerima_core.web.inline_section_creation import may_add
 from registry.records.contracts.forms.companies import COMPANY
 from registry.records.models import OutsourcingVersion
 
@@ -176,7 +176,7 @@ class EditIncidentForm(MovedDaysForm, ItemsForm, IncidentForm):
     reported_on = day_box(
         localize_lazy("区の外へ報告した日"), help_text="議会の委員会など。速報・確報の送付日は自動で入ります。"
     )
-    departments = text_box(
+    departments = textarea_field(
         "所管",
         2,
         help_text="連名の順に、改行か「、」で区切ります。役割は課名の後に入力します。"
@@ -186,9 +186,9 @@ class EditIncidentForm(MovedDaysForm, ItemsForm, IncidentForm):
         label="追加する課の実施機関の保有個人情報は、対象に含まれない", required=False, widget=forms.HiddenInput
     )
     receivers = CountField("受け取った相手の数")
-    finder = text_box("発見者", 2, required=False)
-    media = text_box("媒体", 2, required=False)
-    remarks = text_box("その他参考となる事項", 2, required=False, validators=[long_text])
+    finder = textarea_field("発見者", 2, required=False)
+    media = textarea_field("媒体", 2, required=False)
+    remarks = textarea_field("その他参考となる事項", 2, required=False, validators=[long_text])
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = (
         "title", "kind", "actor", "departments", "is_one_holder", "occurred_on", "noticed_on", "department_knew_on",

@@ -14,7 +14,7 @@ from incidents.cases import figures
 from incidents.cases.figures import Figure
 from incidents.models import Certainty, Counted, Quantity
 from incidents.models.quantities import PERSONS, person_rows, split_breakdown, total_persons
-from nerima_core.web.forms import CaseForm
+from nerima_core.web.forms import TwoColumnForm
 
 SPARE_ROWS = 6  # that 「…を追加」 can give without a script
 _MOST_ROWS = 100
@@ -82,7 +82,7 @@ class CountRow:
         return self.number > 1 and not self.is_used
 
 
-class CountForm(CaseForm):
+class CountForm(TwoColumnForm):
     """After `ask_counts`, `cleaned_data` has the affected figures as "quantities" and the handled ones as "handled".
 
     The field `persons` draws all the others.

@@ -30,8 +30,8 @@ from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
 from nerima_core.common.values.dates import Around
 from nerima_core.common.wareki import PartialDate, Precision, era_of
-from nerima_core.organization.module_fields import hide_links
-from nerima_core.web.forms import ECHO, text_box
+from nerima_core.organization.feature_fields import hide_links
+from nerima_core.web.forms import ECHO, textarea_field
 
 IS_REPORTED = "個人情報保護委員会への報告にも記載します。氏名や内部のメモは入力しないでください。"
 NOT_KNOWN = ("", "（未確認）")
@@ -126,7 +126,7 @@ class IncidentForm(CountForm):
     department_knew_on = day_box(
         "所管課が知った日", help_text="委託先などの事故では、連絡を受けた日。報告期限は、この日から数えます。"
     )
-    summary = text_box(
+    summary = textarea_field(
         "内容",
         5,
         validators=[long_text],
@@ -142,16 +142,18 @@ class IncidentForm(CountForm):
     damage = choice("毀損", Harm, help_text="改ざん、暗号化などで、利用できなくなった")
     recipient = choice("漏えい先", Recipient)
     recovery = choice("回収の状況", Recovery)
-    recovery_note = text_box("回収・削除の経過", 2, required=False, help_text=f"例：ページを削除した。{IS_REPORTED}")
+    recovery_note = textarea_field(
+        "回収・削除の経過", 2, required=False, help_text=f"例：ページを削除した。{IS_REPORTED}"
+    )
     secondary_damage = choice("二次被害", SecondaryDamage)
-    secondary_damage_note = text_box("二次被害の内容", 2, required=False, help_text=IS_REPORTED)
-    data_items = text_box("個人情報の項目", 2, required=False, help_text="例：氏名、住所")
+    secondary_damage_note = textarea_field("二次被害の内容", 2, required=False, help_text=IS_REPORTED)
+    data_items = textarea_field("個人情報の項目", 2, required=False, help_text="例：氏名、住所")
     payment_means = choice("悪用のおそれがある支払手段", PaymentMeans)
     identifiability = choice("本人の識別", Identifiability, help_text="漏れた情報から、誰のものかが分かるか")
     cause_code = forms.ModelChoiceField(
         label="原因の分類", queryset=CauseCode.objects.none(), required=False, empty_label=NOT_KNOWN[1]
     )
-    cause = text_box("原因", 3, required=False, help_text=IS_REPORTED)
+    cause = textarea_field("原因", 3, required=False, help_text=IS_REPORTED)
     cause_certainty = choice("原因の確度", CauseCertainty, help_text="原因がどこまで確かか")
     actor = forms.ChoiceField(label="発生元", choices=[("", "選択してください"), *ActorKind.choices])
     actor_note = forms.CharField(

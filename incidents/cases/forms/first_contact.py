@@ -4,15 +4,15 @@ from typing import Any
 
 from django import forms
 
-from incidents.cases.actors import possible_makers
 from incidents.cases.forms.counts import CountField
+from incidents.cases.responsible_parties import possible_makers
 from incidents.models import Audience, Certainty, Means, Quantity, Reach
 from incidents.models.quantities import total_persons
 from incidents.models.tellings import MAKERS
 from nerima_core.common.explicit_answers import question
 from nerima_core.common.fields import PartialDateFormField
-from nerima_core.web.conditional import AskingSelect
-from nerima_core.web.forms import ECHO, CaseForm
+from nerima_core.web.conditional_forms import AskingSelect
+from nerima_core.web.forms import ECHO, TwoColumnForm
 
 _APOLOGISED = "apologised"
 _EXPLAINED = "explained"
@@ -24,7 +24,7 @@ _ANSWERS = [
 _MEANS = (Means.PHONE, Means.VISIT, Means.LETTER, Means.MAIL, Means.OTHER)
 
 
-class FirstContactForm(CaseForm):
+class FirstContactForm(TwoColumnForm):
     """The stylesheet shows the details only once somebody was told, and `told_by` only beside an outside 発生元."""
 
     persons_told = forms.ChoiceField(label="本人への連絡", choices=_ANSWERS, required=False, widget=AskingSelect)

@@ -4,13 +4,13 @@ from typing import Any
 
 from incidents.cases.services.items import ItemChange, items_differ
 from incidents.models import Incident
-from nerima_core.common.follow_ups import FollowUpField, require_answer
-from nerima_core.web.forms import CaseForm
+from nerima_core.common.conditional_fields import FollowUpField, require_answer
+from nerima_core.web.forms import TwoColumnForm
 
 ANSWER = "item_change"
 
 
-class ItemsForm(CaseForm):
+class ItemsForm(TwoColumnForm):
     """After `ask_item_change`, the question appears once the stored items were changed."""
 
     _items_field = ""

@@ -9,7 +9,7 @@ from django.utils import timezone
 from incidents.cases.services.measures import MEASURE_FIELDS
 from incidents.models import Incident, Measure
 from nerima_core.organization.models import Department
-from nerima_core.web.forms import CaseForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, date_field, textarea_field
 
 _NO_DAY = "再発防止策の期限を入力してください。実施済みの場合は、完了日を入力します。"
 _BOTH_DAYS = (
@@ -19,12 +19,12 @@ _BOTH_DAYS = (
 _IF_REPORTED = {"reason": "外部に報告した再発防止策の場合は必須"}
 
 
-class MeasureForm(CaseForm):
+class MeasureForm(TwoColumnForm):
     """再発防止策の登録."""
 
     optional_notes = {"due_on": "完了していない場合は必須", "department": "", **_IF_REPORTED}
 
-    text = text_box("措置")
+    text = textarea_field("措置")
     department = forms.ModelChoiceField(
         Department.objects.none(),
         label="担当課",
@@ -37,10 +37,10 @@ class MeasureForm(CaseForm):
         max_length=80,
         help_text="職名か「委託事業者」など。氏名は入力しないでください。委託先などで発生した事故では、書類にも記載します。",
     )
-    due_on = day_box(
+    due_on = date_field(
         "期限", required=False, help_text="委員会への報告に記載します。通知文とプレスリリースには記載しません。"
     )
-    done_on = day_box("完了日", required=False)
+    done_on = date_field("完了日", required=False)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -70,7 +70,7 @@ class MeasureForm(CaseForm):
 class EditMeasureForm(MeasureForm):
     """再発防止策の編集."""
 
-    reason = text_box("変更の理由", 2, required=False)
+    reason = textarea_field("変更の理由", 2, required=False)
 
     @classmethod
     def of(cls, row: Measure) -> dict[str, Any]:
@@ -78,20 +78,20 @@ class EditMeasureForm(MeasureForm):
         return {name: getattr(row, name) for name in MEASURE_FIELDS}
 
 
-class RemoveMeasureForm(CaseForm):
+class RemoveMeasureForm(TwoColumnForm):
     """再発防止策の取消し."""
 
     optional_notes = _IF_REPORTED
-    reason = text_box("取消しの理由", 2, required=False)
+    reason = textarea_field("取消しの理由", 2, required=False)
 
 
-class ReportMeasureForm(CaseForm):
+class ReportMeasureForm(TwoColumnForm):
     """再発防止策の完了の報告."""
 
-    done_on = day_box("完了日")
+    done_on = date_field("完了日")
 
 
-class CloseIncidentForm(CaseForm):
+class CloseIncidentForm(TwoColumnForm):
     """事故の終了: asks for measures where there are none, and for a 期限 or a 完了日 where one has neither."""
 
     optional_notes = {
@@ -101,10 +101,14 @@ class CloseIncidentForm(CaseForm):
         "reason": "再発防止策がない場合は必須",
     }
 
-    measures = text_box("再発防止策", required=False, help_text="1行に1つ。事故を報告した課の要対応に表示します。")
-    due_on = day_box("再発防止策の期限", required=False, help_text="期限のない再発防止策と代替措置の期限になります。")
-    done_on = day_box("再発防止策の完了日", required=False, help_text="すべて実施済みであれば、期限は不要です。")
-    reason = text_box("再発防止策を定めない理由", 2, required=False)
+    measures = textarea_field(
+        "再発防止策", required=False, help_text="1行に1つ。事故を報告した課の要対応に表示します。"
+    )
+    due_on = date_field(
+        "再発防止策の期限", required=False, help_text="期限のない再発防止策と代替措置の期限になります。"
+    )
+    done_on = date_field("再発防止策の完了日", required=False, help_text="すべて実施済みであれば、期限は不要です。")
+    reason = textarea_field("再発防止策を定めない理由", 2, required=False)
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -7,7 +7,7 @@ from django.db.models import QuerySet
 
 from incidents.cases.forms.case import EditIncidentForm, ReportIncidentForm
 from incidents.models import Incident
-from nerima_core.web.forms import RowForm, text_box
+from nerima_core.web.forms import OptimisticLockForm, textarea_field
 
 _UNLINK = "none"
 # What is true of the event itself. The days of knowing, the persons and the kinds of data are each 実施機関's own.
@@ -17,7 +17,7 @@ _SHARED_FACTS = (
 )  # fmt: skip
 
 
-class LinkIncidentForm(RowForm):
+class LinkIncidentForm(OptimisticLockForm):
     def __init__(self, *args: Any, incidents: QuerySet[Incident], is_linked: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.incidents = {str(incident.pk): incident for incident in incidents.select_related("department")}
@@ -52,7 +52,7 @@ class RelatedIncidentForm(ReportIncidentForm):
         return {name: facts[name] for name in _SHARED_FACTS}
 
 
-class KnowingDayForm(RowForm):
+class KnowingDayForm(OptimisticLockForm):
     optional_notes = {"reason": "起算日を変えない場合は必須"}
 
     day = forms.DateField(widget=forms.HiddenInput, required=False)
@@ -65,6 +65,6 @@ class KnowingDayForm(RowForm):
         coerce=lambda reply: reply == "yes",
         widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
     )
-    reason = text_box(
+    reason = textarea_field(
         "理由", 2, required=False, help_text="所管課も読む変更履歴に残ります。氏名は入力しないでください。"
     )

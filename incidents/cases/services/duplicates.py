@@ -8,12 +8,12 @@ from django.db import transaction
 from incidents.cases.services.reporting import cancel_incident, edit_incident
 from incidents.cases.sharing import Shared
 from incidents.models import Incident, IncidentStatus
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Role
 
 
@@ -22,7 +22,7 @@ def cancel_report(incident: Incident, *, remaining: Incident | None, reason: str
     """Cancel it as a duplicate of `remaining`, or without that as no incident. Raises ValidationError."""
     if remaining is None:
         return cancel_incident(incident, reason=reason, actor=actor)
-    remaining = locked(remaining, actor, "view_incident")
+    remaining = lock_and_authorize(remaining, actor, "view_incident")
     if remaining == incident or remaining.status not in (IncidentStatus.OPEN, IncidentStatus.CLOSED):
         raise ValidationError({"remaining": "残す事故は、受付済みの他の事故から選択してください。"})
     name = f"事故{remaining.receipt_number}"

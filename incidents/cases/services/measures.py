@@ -13,9 +13,9 @@ from incidents.cases.services.rows import RowGone, locked_row
 from incidents.models import Incident, Measure, Statement
 from incidents.statements.joint_releases import statements_about
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 
 MEASURE_FIELDS = ("text", "department", "by_whom", "due_on", "done_on")
 
@@ -26,7 +26,7 @@ def edit_measures(incident: Incident, *, values: Mapping[str, Any], on: date, ac
 
     Raises ValidationError: done before the case, or on a day to come.
     """
-    incident = locked(incident, actor, "edit_measures")
+    incident = lock_and_authorize(incident, actor, "edit_measures")
     last = incident.measures.aggregate(last=Max("position"))["last"]
     row = Measure(incident=incident, position=0 if last is None else last + 1, **values)
     row.department = row.owner

@@ -8,14 +8,14 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 
 from incidents.cases.organs import organ_of, organs_of
-from incidents.cases.origins import earlier_day
 from incidents.cases.services.reporting import report_incident
+from incidents.cases.source_cases import earlier_day
 from incidents.models import Incident, IncidentStatus
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 
 _RECENT = timedelta(days=2 * 366)
 
@@ -37,7 +37,7 @@ def require_linkable(incident: Incident | None, actor: Actor, on: date) -> None:
 @transaction.atomic
 def report_related_incident(first: Incident, *, on: date, actor: Actor, **report: Any) -> Incident:
     """Report the same event for another 実施機関. `report` is what `report_incident` takes."""
-    first = locked(first, actor, "report_related_incident")
+    first = lock_and_authorize(first, actor, "report_related_incident")
     if [organ_of(report["department"])] == organs_of(first)[:1]:
         message = "元の事故と同じ実施機関の課です。同じ実施機関の課は、元の事故の編集で「所管」に追加してください。"
         raise ValidationError({"department": message})
@@ -49,7 +49,7 @@ def report_related_incident(first: Incident, *, on: date, actor: Actor, **report
 @transaction.atomic
 def link_related_incident(row: Incident, *, incident: Incident | None, lock: int, on: date, actor: Actor) -> Incident:
     """Link an incident that another 実施機関 has reported already. None removes the link."""
-    row = locked(row, actor, "link_related_incident")
+    row = lock_and_authorize(row, actor, "link_related_incident")
     row.check_lock(lock)
     require_linkable(incident, actor, on)
     if incident and organs_of(incident)[:1] == organs_of(row)[:1]:
@@ -66,7 +66,7 @@ def review_knowing_day(
     incident: Incident, *, day: date | None, adopts: bool, reason: str, lock: int, actor: Actor
 ) -> Incident:
     """Count the deadlines from the earlier `day` of an origin, or record why the incident was not known then."""
-    incident = locked(incident, actor, "review_knowing_day")
+    incident = lock_and_authorize(incident, actor, "review_knowing_day")
     incident.check_lock(lock)
     earlier = earlier_day(incident)
     if earlier is None or earlier.day != day:

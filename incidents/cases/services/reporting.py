@@ -10,17 +10,17 @@ from django.db import transaction
 from django.utils import timezone
 
 from incidents import occurrence
-from incidents.audiences.updates import cancellation_updates, paper_updates
 from incidents.cases.alerts import alert_it, alert_office
 from incidents.cases.contractors import contract_of, require_one_company
 from incidents.cases.figures import Figure
 from incidents.cases.services.items import count_item_change
 from incidents.cases.services.measures import edit_measure, edit_measures
-from incidents.cases.services.receipts import save_numbered
+from incidents.cases.services.numbering import save_numbered
 from incidents.cases.services.rows import count, name_departments
 from incidents.cases.sharing import Shared
 from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
+from incidents.follow_up_notices.updates import cancellation_updates, paper_updates
 from incidents.models import Counted, Incident, IncidentStatus, Recipient, SpreadStatus
 from incidents.models.choices import Harm
 from incidents.publication.publishing import policy_on
@@ -29,9 +29,9 @@ from incidents.statements.joint_releases import statements_about
 from incidents.timeline.services import move_days
 from nerima_core.common.wareki import BLANK, PartialDate, format_date
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department
 from registry.records.partners.names import partner_named
 
@@ -100,7 +100,7 @@ def edit_incident(
     Outsiders read only the account, so nothing changes for them. Raises StaleEdit, ValidationError (days in the wrong
     order or to come).
     """
-    incident = locked(incident, actor, "edit_incident")
+    incident = lock_and_authorize(incident, actor, "edit_incident")
     incident.check_lock(lock)
     was_attack = incident.is_attack
     items_before = incident.data_items
@@ -124,7 +124,7 @@ def edit_incident(
 @transaction.atomic
 def accept_incident(incident: Incident, *, actor: Actor) -> Incident:
     """事故の受付: the office takes the case over from its department."""
-    incident = locked(incident, actor, "accept_incident")
+    incident = lock_and_authorize(incident, actor, "accept_incident")
     incident.status = IncidentStatus.OPEN
     incident.full_clean()
     return save_numbered(incident, actor, "accept_incident")
@@ -147,7 +147,7 @@ def close_incident(
     Raises DomainError while the cause, a figure or a department is missing, a head of the law is not answered, a report
     is owed, or the persons are neither told nor is that excused.
     """
-    incident = locked(incident, actor, "close_incident")
+    incident = lock_and_authorize(incident, actor, "close_incident")
     duties = duties_of(incident, on)
     missing = missing_facts(
         incident,
@@ -180,7 +180,7 @@ def missing_facts(incident: Incident, *, has_figures: bool, has_departments: boo
 @transaction.atomic
 def reopen_incident(incident: Incident, *, reason: str, actor: Actor) -> Incident:
     """終了の取消し: something more became known. Raises ReasonRequired."""
-    incident = locked(incident, actor, "reopen_incident")
+    incident = lock_and_authorize(incident, actor, "reopen_incident")
     incident.status, incident.closed_under, incident.ended_on = IncidentStatus.OPEN, "", None
     return incident.store_as(actor, action="reopen_incident", reason=reason)
 
@@ -188,7 +188,7 @@ def reopen_incident(incident: Incident, *, reason: str, actor: Actor) -> Inciden
 @transaction.atomic
 def cancel_incident(incident: Incident, *, reason: str, actor: Actor, is_duplicate: bool = False) -> Incident:
     """事故の取消: it was none; the row stays with its reason. Raises ReasonRequired, DomainError."""
-    incident = locked(incident, actor, "cancel_incident")
+    incident = lock_and_authorize(incident, actor, "cancel_incident")
     if not reason.strip():
         raise ReasonRequired(rules.RULES["cancel_incident"].label)
     if incident.spreads.filter(status=SpreadStatus.OPEN).exists():

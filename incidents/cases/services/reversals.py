@@ -6,14 +6,14 @@ from incidents.models import Incident, IncidentStatus
 from incidents.models.statements import disposed_incidents
 from incidents.statements.joint_releases import statements_about
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 
 
 @transaction.atomic
 def undo_incident_acceptance(incident: Incident, *, reason: str, actor: Actor) -> Incident:
     """受付の取消し: the case is its department's again. Raises DomainError, ReasonRequired."""
-    incident = locked(incident, actor, "undo_incident_acceptance")
+    incident = lock_and_authorize(incident, actor, "undo_incident_acceptance")
     if incident.filed_on is None:
         raise DomainError("一覧表から取り込んだ事故には、取り消す受付がありません。")
     taken = {
@@ -32,7 +32,7 @@ def undo_incident_acceptance(incident: Incident, *, reason: str, actor: Actor) -
 @transaction.atomic
 def undo_incident_cancellation(incident: Incident, *, reason: str, actor: Actor) -> Incident:
     """取り消した事故の復元, in the state that it had. Raises DomainError, ReasonRequired."""
-    incident = locked(incident, actor, "undo_incident_cancellation")
+    incident = lock_and_authorize(incident, actor, "undo_incident_cancellation")
     if disposed_incidents().filter(document=incident.pk).exists():
         raise DomainError("この事故の書類は廃棄済みのため、復元できません。改めて報告してください。")
     before = incident.history.exclude(status=IncidentStatus.CANCELLED).order_by("history_id").last()

@@ -11,8 +11,8 @@ from incidents.cases.tying import tied
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from nerima_core.exchange.departments import DepartmentBook
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department
 
 
@@ -24,7 +24,7 @@ class RowGone(DomainError):
 
 def locked_row(row: Any, actor: Actor, action: str) -> Any:
     """A line of a case (an event, a telling, a measure) as it stands, its case under lock. Raises RowGone."""
-    incident = locked(row.incident, actor, action)
+    incident = lock_and_authorize(row.incident, actor, action)
     found = type(row).objects.in_use().select_related("incident").filter(pk=row.pk, incident=incident).first()
     if found is None:
         raise RowGone

@@ -13,11 +13,11 @@ from incidents.cases import figures
 from incidents.cases.views.columns import OCCURRED
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from incidents.models.quantities import count_words, in_words
-from nerima_core.common.tables.figures import FigureText
+from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_core.organization import rules
-from nerima_core.web.columns import Column, Kind
-from nerima_core.web.editing import ActionView, ServiceFormView, ServiceView
+from nerima_core.web.columns import Column, ColumnKind
 from nerima_core.web.routes import link_to
+from nerima_core.web.service_views import ActionView, ServiceFormView, ServiceView
 
 LIST_PAGE = ("事故", "incident_list")
 SHARES = IncidentDepartment.objects.filter(is_removed=False)
@@ -26,12 +26,12 @@ COUNTS = Quantity.objects.filter(is_removed=False, counted=Counted.AFFECTED)
 TITLE_COLUMN = Column("件名", "title", link=link_to("view_incident"))
 KIND_COLUMN = Column("種別", "kind.name")
 OCCURRED_COLUMN = Column("発生", "occurred_words", expression=OCCURRED)
-SHARES_COLUMN = Column("所管", lambda row: "、".join(share.name for share in row.shares), kind=Kind.TEXT)
+SHARES_COLUMN = Column("所管", lambda row: "、".join(share.name for share in row.shares), kind=ColumnKind.TEXT)
 COUNTS_COLUMN = Column(
     "件数・人数",
     lambda row: _counts_in_words(row.counts) + row.leak_mark,
     export_value=lambda row: FigureText(_counts_in_words(row.counts)),
-    kind=Kind.TEXT,
+    kind=ColumnKind.TEXT,
 )
 
 # By the rows of a case, the page on which they are listed and added.

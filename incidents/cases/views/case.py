@@ -9,18 +9,17 @@ from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.functional import cached_property
 
-from incidents.account.history import against_former_version
-from incidents.cases import count_history, history_lines, lacking
-from incidents.cases.first_hour import first_hour
+from incidents.cases import count_history, history_lines, missing_fields
 from incidents.cases.forms.cancellation import CancelIncidentForm
 from incidents.cases.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
+from incidents.cases.initial_response import first_hour
 from incidents.cases.links import linked
-from incidents.cases.promises import promises_of
+from incidents.cases.open_commitments import promises_of
 from incidents.cases.services import duplicates, reversals
 from incidents.cases.services import reporting as services
 from incidents.cases.services.relations import linkable_incidents
-from incidents.cases.step_parts import tab_url
-from incidents.cases.steps import Progress
+from incidents.cases.step_helpers import tab_url
+from incidents.cases.steps import IncidentProgress
 from incidents.cases.views.answering import INCIDENTS, IncidentFormView
 from incidents.cases.views.measures import measures_panel
 from incidents.duties.standing import duties_of
@@ -28,6 +27,7 @@ from incidents.duties.views.duties import duties_panel
 from incidents.duties.views.tellings import tellings_panel
 from incidents.models import Counted, Incident, IncidentStatus, ReleasePosting, Statement, StatementKind
 from incidents.models.quantities import count_words, total_persons
+from incidents.public_explanation.history import against_former_version
 from incidents.publication.publishing import policy_on
 from incidents.publication.views.publication import publication_panel
 from incidents.spreading.views.spreading import spreads_panel
@@ -39,8 +39,8 @@ from nerima_core.dispatches.history_entries import dispatch_entries
 from nerima_core.history import changes
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
-from nerima_core.web.editing import ActionView
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.service_views import ActionView
 
 _ACTIONS = [
     "send_new_facts", "review_new_facts", "waive_update",
@@ -107,7 +107,7 @@ def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     if tab == "steps" and (incident.owes_updates or not is_over):
         today = timezone.localdate()
         duties = duties_of(incident, today)
-        context |= {"duties": duties, "progress": Progress(incident, duties, papers, policy_on(today), may)}
+        context |= {"duties": duties, "progress": IncidentProgress(incident, duties, papers, policy_on(today), may)}
         has_final = any(row.kind == StatementKind.FINAL for row in papers)
         context["promises"] = list(promises_of(incident, request.user, has_final=has_final))
     elif tab == "statements":
@@ -127,7 +127,7 @@ def _size(incident: Any) -> str:
     return str(incident.counts[0]) if incident.counts else ""
 
 
-def _history(incident: Incident, papers: Sequence[Statement], user: User) -> list[changes.Entry]:
+def _history(incident: Incident, papers: Sequence[Statement], user: User) -> list[changes.HistoryEntry]:
     """Of the case and its parts; a joint release's belongs to the case that it was drafted from."""
     subjects: dict[Any, str] = {incident: ""}
     subjects |= {paper: paper.kind_name for paper in papers if paper.incident_id == incident.pk}
@@ -171,9 +171,9 @@ class EditIncidentView(IncidentFormView):
     @cached_property
     def asked(self) -> list[str]:
         """The fields that the closing lacks, with `?only=closing`; none for the whole form."""
-        if self.url_query.get("only") != lacking.CLOSING:
+        if self.url_query.get("only") != missing_fields.CLOSING:
             return []
-        return list(lacking.for_closing(self.object, duties_of(self.object, self.today)))
+        return list(missing_fields.for_closing(self.object, duties_of(self.object, self.today)))
 
     @property
     def title(self) -> str:

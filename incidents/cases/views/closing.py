@@ -3,13 +3,13 @@
 from typing import Any
 
 from incidents.cases.forms.measures import CloseIncidentForm
-from incidents.cases.promises import Promise, promises_of
+from incidents.cases.open_commitments import Promise, promises_of
 from incidents.cases.services import reporting
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.models import StatementSection
-from incidents.statements.completion import unlisted_measures
 from incidents.statements.joint_releases import readable
+from incidents.statements.missing_facts import unlisted_measures
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.steps import UNDER_WAY
 

@@ -11,7 +11,7 @@ from incidents.models import Incident, IncidentDepartment, Quantity
 from incidents.models.quantities import PERSONS, Counted
 from nerima_core.common.fields import StartTransform
 from nerima_core.organization.department_names import full_name_of
-from nerima_core.web.columns import Kind, extra_column, field_columns
+from nerima_core.web.columns import ColumnKind, extra_column, field_columns
 
 _DAY: Any = StartTransform.output_field
 # A whole calendar year counts in the 年度 of its name, as in the figures (`fiscal_year.of_span`).
@@ -37,14 +37,14 @@ EXTRA = [
     extra_column(
         "対象の人数",
         Subquery(_PERSONS.order_by().values("incident").annotate(n=Sum("value")).values("n")),
-        Kind.NUMBER,
+        ColumnKind.NUMBER,
         group="個人情報",
     ),
-    extra_column("年度", OCCURRED, Kind.YEAR),
-    extra_column("発生月", _MONTH, Kind.CHOICE),
-    extra_column("筆頭の所管課", full_name_of(DEPARTMENT), Kind.CHOICE),
-    extra_column("原因の分類", "cause_code__name", Kind.CHOICE, group="内容"),
-    extra_column("相手方", "partner__name", Kind.CHOICE, group="内容"),
+    extra_column("年度", OCCURRED, ColumnKind.YEAR),
+    extra_column("発生月", _MONTH, ColumnKind.CHOICE),
+    extra_column("筆頭の所管課", full_name_of(DEPARTMENT), ColumnKind.CHOICE),
+    extra_column("原因の分類", "cause_code__name", ColumnKind.CHOICE, group="内容"),
+    extra_column("相手方", "partner__name", ColumnKind.CHOICE, group="内容"),
     *field_columns(Incident, "channel", "recipient", "recovery", "secondary_damage", group="内容"),
     *field_columns(Incident, "has_special_care", "has_my_number", "data_items", group="個人情報"),
     *field_columns(Incident, "noticed_on", "publication", "published_on", group="対応"),

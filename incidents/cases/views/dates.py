@@ -5,10 +5,12 @@ from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
 from incidents.cases.forms.facts import OccurrenceField
-from nerima_core.common.values.dates import Side
+from nerima_core.common.values.dates import DateDirection
 
 
 @require_GET
 def occurrence_echo(request: HttpRequest) -> HttpResponse:
     """What was understood of `?text=`, as the fragment that every date field has."""
-    return render(request, "ui/_date_echo.html", OccurrenceField(side=Side.PAST).echo(request.GET.get("text", "")))
+    return render(
+        request, "ui/_date_echo.html", OccurrenceField(side=DateDirection.PAST).echo(request.GET.get("text", ""))
+    )

@@ -23,7 +23,7 @@ from incidents.cases.views.columns import DEPARTMENT, EXTRA
 from incidents.models import Incident
 from nerima_core.common.paging import ListPage, page_of
 from nerima_core.organization import rules
-from nerima_core.web.columns import Column, Kind, state_column
+from nerima_core.web.columns import Column, ColumnKind, state_column
 from nerima_core.web.filters import SearchFilter
 from nerima_core.web.lists import ListView
 
@@ -45,7 +45,7 @@ class IncidentListView(ListView):
     shown = shown.annotate(kind_name=F("kind__name"))
     columns = [
         TITLE_COLUMN,
-        Column("種別", "kind_name", "nowrap", expression="kind__name", kind=Kind.CHOICE),
+        Column("種別", "kind_name", "nowrap", expression="kind__name", kind=ColumnKind.CHOICE),
         replace(OCCURRED_COLUMN, css="nowrap"),
         SHARES_COLUMN,
         COUNTS_COLUMN,

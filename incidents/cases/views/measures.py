@@ -12,9 +12,9 @@ from incidents.cases.forms.measures import EditMeasureForm, MeasureForm, RemoveM
 from incidents.cases.services import measures as services
 from incidents.cases.views.answering import IncidentFormView, PartFormView
 from incidents.models import Incident, Measure
-from nerima_core.common.views import as_of
+from nerima_core.common.views import requested_date
 from nerima_core.organization import rules
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 
 
 @dataclass(frozen=True)
@@ -29,7 +29,7 @@ class Shown:
 
 def measures_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     """再発防止策 as of the day asked, the open ones first."""
-    return {"measures": _shown(incident.measures.in_use().select_related("department"), as_of(request).day)}
+    return {"measures": _shown(incident.measures.in_use().select_related("department"), requested_date(request).day)}
 
 
 class EditMeasuresView(IncidentFormView):

@@ -7,12 +7,12 @@ from django.db.models import Model
 
 from incidents.cases.forms.relations import KnowingDayForm, LinkIncidentForm, RelatedIncidentForm
 from incidents.cases.organs import organs_of, related_incidents
-from incidents.cases.origins import earlier_day
 from incidents.cases.services import relations as services
+from incidents.cases.source_cases import earlier_day
 from incidents.cases.views.answering import INCIDENTS, LIST_PAGE, IncidentFormView
 from incidents.models import Incident, IncidentStatus
 from nerima_core.organization import rules
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 
 
 class LinkIncidentView(ServiceFormView):

@@ -11,7 +11,7 @@ from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident, NoticeExemption
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.web.forms import CaseForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, date_field, textarea_field
 
 _STRAY = "「該当」と判定されていますが、この発覚日と所管では対象外の号です。事故または判定を修正してください。"
 _NO_MY_NUMBER = "特定個人情報を含まないため、いずれの号も「非該当」とします。含む場合は、先に事故を編集してください。"
@@ -26,11 +26,11 @@ class Part(NamedTuple):
     boxes: list[tuple[BoundField, BoundField]]
 
 
-class AnswerDutiesForm(CaseForm):
+class AnswerDutiesForm(TwoColumnForm):
     """報告義務の判定: each head a question, beside what the facts suggest; what is left open stays open."""
 
-    reportable_on = day_box("報告の対象と知った日", required=False, help_text="報告期限を、この日から起算します。")
-    reportable_reason = text_box("後から報告の対象と知った理由", 2, required=False)
+    reportable_on = date_field("報告の対象と知った日", required=False, help_text="報告期限を、この日から起算します。")
+    reportable_reason = textarea_field("後から報告の対象と知った理由", 2, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, duties: Duties, for_office: bool, **kwargs: Any) -> None:
@@ -50,7 +50,7 @@ class AnswerDutiesForm(CaseForm):
                 widget=forms.RadioSelect,
                 help_text=f"判定（参考）：{question.suggestion.reply.label}　{question.suggestion.why}",
             )
-            self.fields[f"reason_{code}"] = text_box(f"{article}の理由", 2, required=False)
+            self.fields[f"reason_{code}"] = textarea_field(f"{article}の理由", 2, required=False)
             self.optional_notes |= {f"reply_{code}": "", f"reason_{code}": _need(question)}
             if question.new_items:
                 self.initial[f"reply_{code}"] = None
@@ -114,7 +114,7 @@ def _need(question: Question) -> str:
     return "「非該当」の場合は必須"
 
 
-class ExemptNoticeForm(CaseForm):
+class ExemptNoticeForm(TwoColumnForm):
     """本人に通知しない場合; 「本人に通知する」 takes it back."""
 
     optional_notes = {"due_on": "未実施の措置がある場合は必須", "done_on": "実施済みの場合に入力"}
@@ -134,14 +134,14 @@ class ExemptNoticeForm(CaseForm):
         max_value=MOST_PERSONS,
         help_text="住所が不明な本人など、一部の本人に通知しない場合に、その合計を入力します。空欄の場合は、通知していない全員が対象です。",
     )
-    measure = text_box(
+    measure = textarea_field(
         "本人への通知に代わる措置",
         required=False,
         help_text=localize_lazy("例：区のホームページに事故の概要と問合せ先を掲載する"),
     )
-    due_on = day_box("措置の期限", required=False)
+    due_on = date_field("措置の期限", required=False)
     # It opens empty, so that another measure does not inherit the day.
-    done_on = day_box("措置を実施した日", required=False, help_text="空欄の場合、登録済みの日は変わりません。")
+    done_on = date_field("措置を実施した日", required=False, help_text="空欄の場合、登録済みの日は変わりません。")
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @staticmethod
@@ -173,7 +173,7 @@ class ExemptNoticeForm(CaseForm):
             self.add_error("due_on", "通知に代わる措置の期限か、実施した日を入力してください。")
 
 
-class SettleSeverityForm(CaseForm):
+class SettleSeverityForm(TwoColumnForm):
     """重大事故の判定."""
 
     is_serious = forms.TypedChoiceField(
@@ -182,7 +182,7 @@ class SettleSeverityForm(CaseForm):
         coerce=lambda reply: reply == "yes",
         widget=forms.RadioSelect,
     )
-    reason = text_box("理由", help_text="特定個人情報保護評価指針の「重大事故」の定義に照らして入力します。")
+    reason = textarea_field("理由", help_text="特定個人情報保護評価指針の「重大事故」の定義に照らして入力します。")
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @staticmethod

@@ -9,8 +9,8 @@ from incidents.duties.facts import fact_for, facts_behind, suggest
 from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident
 from nerima_core.common import explicit_answers
-from nerima_core.common.leaks import Head, Law
-from nerima_core.web.forms import RowForm
+from nerima_core.common.breach_rules import Law, ReportCriterion
+from nerima_core.web.forms import OptimisticLockForm
 
 _CHOICES = [(DutyReply.YES, "はい"), (DutyReply.NO, "いいえ"), (DutyReply.UNKNOWN, "確認中")]
 _FACT_QUESTIONS = {
@@ -21,7 +21,7 @@ _FACT_QUESTIONS = {
 }
 
 
-class DutyQuestionsForm(RowForm):
+class DutyQuestionsForm(OptimisticLockForm):
     """A fact is asked once, however many heads rest on it. A head is asked only where no fact can settle it."""
 
     def __init__(self, *args: Any, incident: Incident, duties: Duties, **kwargs: Any) -> None:
@@ -32,8 +32,8 @@ class DutyQuestionsForm(RowForm):
         for name in self.doubted:
             setattr(incident, name, None)
         self.incident = incident
-        self.asked_heads: dict[str, Head] = {}
-        self.suggested: dict[tuple[str, str], list[Head]] = {}
+        self.asked_heads: dict[str, ReportCriterion] = {}
+        self.suggested: dict[tuple[str, str], list[ReportCriterion]] = {}
         quantities = list(incident.quantities.filter(is_removed=False))
         with_my_number = copy(incident)
         with_my_number.has_my_number = True

@@ -4,22 +4,22 @@ from typing import Any
 
 from django import forms
 
-from incidents.cases.actors import possible_makers
 from incidents.cases.forms.facts import day_box
+from incidents.cases.responsible_parties import possible_makers
 from incidents.duties.services.tellings import TELLING_FIELDS
 from incidents.keeping import LETTER
 from incidents.models import ActorKind, Audience, Incident, Means, Reach, Telling
 from incidents.models.tellings import MAKERS, ReportKind
 from nerima_core.common.explicit_answers import question
 from nerima_core.files.forms import CheckedFileField
-from nerima_core.web.forms import CaseForm, text_box
+from nerima_core.web.forms import TwoColumnForm, textarea_field
 
 MOST_PERSONS = 999_999_999
 _UNCOUNTED = "uncounted"
 _OTHER_WORD = "other"
 
 
-class EditTellingForm(CaseForm):
+class EditTellingForm(TwoColumnForm):
     """報告・通知先の編集: all but the letter that went out."""
 
     audience = forms.ChoiceField(label="相手", choices=[("", "選択してください"), *Audience.choices])
@@ -56,8 +56,8 @@ class EditTellingForm(CaseForm):
         help_text="相手が本人で、概要、項目、原因、二次被害などを伝えた場合に、人数を数えます。謝罪のみの連絡とホームページへの掲載は数えません。"
         "発出した通知文は、改めて登録しません。",
     )
-    asked = text_box("依頼事項", 2, required=False, help_text="例：パスワードの変更")
-    note = text_box("内容", required=False)
+    asked = textarea_field("依頼事項", 2, required=False, help_text="例：パスワードの変更")
+    note = textarea_field("内容", required=False)
 
     def __init__(self, *args: Any, incident: Incident, is_of_paper: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -6,11 +6,11 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from incidents.audiences.snapshots import present_snapshot
 from incidents.duties.standing import duties_of
+from incidents.follow_up_notices.snapshots import present_snapshot
 from incidents.models import Incident
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 
 
 @transaction.atomic
@@ -19,7 +19,7 @@ def limit_added_items(incident: Incident, *, persons: int, lock: int, on: date, 
 
     Raises StaleEdit, and ValidationError for more persons than were told so.
     """
-    incident = locked(incident, actor, "limit_added_items")
+    incident = lock_and_authorize(incident, actor, "limit_added_items")
     incident.check_lock(lock)
     most = duties_of(incident, on).notice.groups.told_of_less
     if persons > most:

@@ -6,16 +6,16 @@ from datetime import date, timedelta
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from incidents.audiences.services import record_exemption
 from incidents.duties.asking import knowing
-from incidents.duties.groups import EXCUSED
+from incidents.duties.notice_groups import EXCUSED
 from incidents.duties.severity import by_the_facts
 from incidents.duties.standing import duties_of
+from incidents.follow_up_notices.services import record_exemption
 from incidents.models import DutyAnswer, DutyReply, Incident, Measure
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 
 
 @transaction.atomic
@@ -34,7 +34,7 @@ def answer_duties(
     have left since stays so. `reportable`: the later day from which the deadlines count, and why.
     Raises StaleEdit, DomainError, ValidationError (「非該当」 without a reason, a day that cannot be that one).
     """
-    incident = locked(incident, actor, "answer_duties")
+    incident = lock_and_authorize(incident, actor, "answer_duties")
     incident.check_lock(lock)
     suggested = _suggestions(incident, answers, on)
     if reportable and reportable != (incident.reportable_on, incident.reportable_reason):
@@ -66,7 +66,7 @@ def settle_duties(
 
     What is still unknown is recorded as 確認中. Raises StaleEdit.
     """
-    incident = locked(incident, actor, "answer_duties")
+    incident = lock_and_authorize(incident, actor, "answer_duties")
     undecided = duties_of(incident, on).undecided
     if facts:
         rules.require(actor, "edit_incident", incident)
@@ -130,7 +130,7 @@ def exempt_notice(
     `persons`: how many it covers; None for all who are not yet told. `due_on`, `done_on`: of the measure. Raises
     StaleEdit, DomainError, ValidationError (a difficult notice without a measure, more persons than are left).
     """
-    incident = locked(incident, actor, "exempt_notice")
+    incident = lock_and_authorize(incident, actor, "exempt_notice")
     incident.check_lock(lock)
     notice, persons = duties_of(incident, on).notice, persons if exemption else None
     if not (exemption or incident.notice_exemption):
@@ -158,7 +158,7 @@ def exempt_notice(
 @transaction.atomic
 def settle_severity(incident: Incident, *, is_serious: bool, reason: str, lock: int, actor: Actor) -> Incident:
     """Record whether the incident is a 重大事故. Raises StaleEdit, ReasonRequired, DomainError."""
-    incident = locked(incident, actor, "settle_severity")
+    incident = lock_and_authorize(incident, actor, "settle_severity")
     incident.check_lock(lock)
     if not reason.strip():
         raise ReasonRequired(rules.RULES["settle_severity"].label)

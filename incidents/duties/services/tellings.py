@@ -7,19 +7,19 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from incidents.audiences.messages import COMMISSION
-from incidents.audiences.services import record_telling
 from incidents.cases.services.rows import locked_row
 from incidents.duties.standing import duties_of
+from incidents.follow_up_notices.sent_notices import COMMISSION
+from incidents.follow_up_notices.services import record_telling
 from incidents.keeping import LETTER
 from incidents.models import ActorKind, Audience, Incident, Means, Reach, Statement, Telling
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.files.forms import Upload
 from nerima_core.files.services import store
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
 _OF_A_SENDING = ("audience", "told_on", "means", "is_commission", "report_kind")
@@ -39,7 +39,7 @@ def edit_tellings(
     `values` may name `made_by`, and a `reach`, without which nobody counts as told. Raises ValidationError (told
     before there was anything to tell, or on a day to come; more persons than the group has), FileRefused.
     """
-    incident = locked(incident, actor, "edit_tellings")
+    incident = lock_and_authorize(incident, actor, "edit_tellings")
     row = Telling(incident=incident, **values)
     _check(row, on)
     row.full_clean()

@@ -6,10 +6,10 @@ from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.duties.services.added_items import limit_added_items
 from incidents.duties.standing import duties_of
-from nerima_core.web.forms import LockedForm
+from nerima_core.web.forms import TwoColumnLockForm
 
 
-class AddedItemsForm(LockedForm):
+class AddedItemsForm(TwoColumnLockForm):
     persons = forms.IntegerField(
         label="追加した項目に該当しない本人の数",
         min_value=0,

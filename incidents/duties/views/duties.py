@@ -12,14 +12,14 @@ from incidents.duties.services import duties as services
 from incidents.duties.standing import duties_of
 from incidents.duties.steps import OPEN_ONLY
 from incidents.models import Incident, IncidentStatus
-from nerima_core.common.views import as_of
+from nerima_core.common.views import requested_date
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
 
 
 def duties_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     """報告期限 as it stood on the day of `?as_of=`; what was cancelled has none."""
-    asked = as_of(request)
+    asked = requested_date(request)
     day = "本日" if asked.day == timezone.localdate() else format_date(asked.day)
     duties = None if incident.status == IncidentStatus.CANCELLED else duties_of(incident, asked.day)
     return {"duties": duties, "duties_as_of": asked, "duties_day": day}

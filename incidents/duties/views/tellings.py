@@ -15,7 +15,7 @@ from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, IncidentStatus, Telling
 from incidents.statements.report_contacts import KINDS, interim_report_lines, owed_laws_of, report_contacts
 from nerima_core.common.municipality import localize
-from nerima_core.common.views import as_of
+from nerima_core.common.views import requested_date
 from nerima_core.dispatches.forms import ISSUING, LEFT
 from nerima_core.organization import rules
 from nerima_core.web.forms import ReasonForm
@@ -24,7 +24,7 @@ from nerima_core.web.forms import ReasonForm
 def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     """報告・通知先 by the day asked, the first told first; a day given only as a month stays where it begins."""
     asked = request.GET.get("as_of", "")
-    rows = incident.tellings.as_of(as_of(request).day) if asked else incident.tellings.in_use()
+    rows = incident.tellings.as_of(requested_date(request).day) if asked else incident.tellings.in_use()
     tellings = list(rows.select_related("letter"))
     if any(row.report_kind for row in tellings):
         interim = interim_report_lines(incident)

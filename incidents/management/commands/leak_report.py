@@ -7,13 +7,15 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from nerima_core.common import leaks
+from nerima_core.common import breach_rules
 from nerima_core.common.commands import ProjectCommand
 from nerima_core.common.regime import Body
 from nerima_core.common.wareki import format_date, parse
 
 USAGE = 2
-_WITHOUT_HEAD = f"{leaks.GUIDELINE}：号に該当しない特定個人情報の漏えい等も報告します（日数の定めはありません）。"
+_WITHOUT_HEAD = (
+    f"{breach_rules.GUIDELINE}：号に該当しない特定個人情報の漏えい等も報告します（日数の定めはありません）。"
+)
 _REMINDER = "特定個人情報を含む場合は、号に該当しなくても報告が必要です（--my-number）。"
 
 
@@ -28,7 +30,7 @@ class Command(ProjectCommand):
             "--known-on", required=True, metavar="DATE", help="事態を知った日（2023-12-01、R5.12.1 など）"
         )
         parser.add_argument(
-            "--heads", nargs="*", default=[], metavar="HEAD", help=f"該当する号：{'、'.join(leaks.BY_CODE)}"
+            "--heads", nargs="*", default=[], metavar="HEAD", help=f"該当する号：{'、'.join(breach_rules.BY_CODE)}"
         )
         parser.add_argument(
             "--my-number", action="store_true", help="特定個人情報を含む（高度な暗号化等をしたものを除く）"
@@ -46,20 +48,20 @@ class Command(ProjectCommand):
             raise CommandError(str(refusal), returncode=USAGE) from refusal
         if known.start != known.end or known.start is None:
             raise CommandError(f"「{options['known_on']}」は日まで決まりません。", returncode=USAGE)
-        if unknown := [code for code in options["heads"] if code not in leaks.BY_CODE]:
-            known_codes = "、".join(leaks.BY_CODE)
+        if unknown := [code for code in options["heads"] if code not in breach_rules.BY_CODE]:
+            known_codes = "、".join(breach_rules.BY_CODE)
             raise CommandError(
                 f"「{'、'.join(unknown)}」という号はありません。指定できる号：{known_codes}", returncode=USAGE
             )
-        heads = [leaks.BY_CODE[code] for code in options["heads"]]
+        heads = [breach_rules.BY_CODE[code] for code in options["heads"]]
         if options["body"]:
             _require_binding(heads, Body(options["body"]))
         try:
-            found = leaks.clocks(known.start, heads)
-        except leaks.NotYetLaw as refusal:
+            found = breach_rules.clocks(known.start, heads)
+        except breach_rules.NotYetLaw as refusal:
             raise CommandError(str(refusal), returncode=USAGE) from refusal
-        is_in_force = known.start >= leaks.first_day(leaks.Law.MY_NUMBER)
-        may_be_owed = is_in_force and all(clock.law != leaks.Law.MY_NUMBER for clock in found)
+        is_in_force = known.start >= breach_rules.first_day(breach_rules.Law.MY_NUMBER)
+        may_be_owed = is_in_force and all(clock.law != breach_rules.Law.MY_NUMBER for clock in found)
         by_guideline = may_be_owed and options["my_number"]
         if options["format"] == "json":
             data = _data(found)
@@ -72,20 +74,20 @@ class Command(ProjectCommand):
             self.stderr.write(_REMINDER)
 
 
-def _require_binding(heads: Sequence[leaks.Head], body: Body) -> None:
-    laws = leaks.LAWS_OF[body]
+def _require_binding(heads: Sequence[breach_rules.ReportCriterion], body: Body) -> None:
+    laws = breach_rules.LAWS_OF[body]
     if foreign := "、".join(head.code for head in heads if head.law not in laws):
-        usable = "、".join(head.code for head in leaks.HEADS if head.law in laws)
-        why = leaks.OUTSIDE_68.get(body, "")
+        usable = "、".join(head.code for head in breach_rules.HEADS if head.law in laws)
+        why = breach_rules.OUTSIDE_68.get(body, "")
         raise CommandError(f"「{foreign}」は、この所管には使えません。{why}指定できる号：{usable}", returncode=USAGE)
 
 
 def _guideline_entry() -> dict[str, Any]:
-    law = leaks.Law.MY_NUMBER.label
-    return {"law": law, "heads": [], "prompt_by": None, "final_by": None, "basis": leaks.GUIDELINE}
+    law = breach_rules.Law.MY_NUMBER.label
+    return {"law": law, "heads": [], "prompt_by": None, "final_by": None, "basis": breach_rules.GUIDELINE}
 
 
-def _data(found: Sequence[leaks.Clock]) -> dict[str, Any]:
+def _data(found: Sequence[breach_rules.Clock]) -> dict[str, Any]:
     first = min(found, key=lambda clock: clock.final_by, default=None)
     return {
         "prompt_by": [day.isoformat() for day in first.prompt_by] if first else None,
@@ -102,7 +104,7 @@ def _data(found: Sequence[leaks.Clock]) -> dict[str, Any]:
     }
 
 
-def _lines(found: Sequence[leaks.Clock]) -> list[str]:
+def _lines(found: Sequence[breach_rules.Clock]) -> list[str]:
     return [
         f"{clock.law.label}（{'、'.join(head.article for head in clock.heads)}）："
         f"速報は{format_date(clock.prompt_by[0])}から{format_date(clock.prompt_by[1])}まで、"

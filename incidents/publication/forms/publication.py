@@ -9,13 +9,13 @@ from incidents.models import Incident, Publication
 from incidents.publication.publishing import HELD, is_published
 from incidents.statements.facts import facts_of
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.text import row_number
-from nerima_core.common.values.dates import Side
+from nerima_core.common.text import parse_pk
+from nerima_core.common.values.dates import DateDirection
 from nerima_core.common.wareki import Precision, format_date
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field
 
 
-class DecidePublicationForm(LockedForm):
+class DecidePublicationForm(TwoColumnLockForm):
     """公表方法の決定."""
 
     optional_notes = {
@@ -26,10 +26,13 @@ class DecidePublicationForm(LockedForm):
     publication = forms.ChoiceField(
         label="公表方法", choices=[*Publication.choices, (HELD, "公表を保留する")], widget=forms.RadioSelect
     )
-    held_until = day_box(
-        "保留を見直す日", required=False, side=Side.FUTURE, help_text="事故を終了した後も、この日に要対応に表示します。"
+    held_until = date_field(
+        "保留を見直す日",
+        required=False,
+        side=DateDirection.FUTURE,
+        help_text="事故を終了した後も、この日に要対応に表示します。",
     )
-    publication_ground = text_box(
+    publication_ground = textarea_field(
         "公表方法の理由",
         2,
         required=False,
@@ -38,8 +41,8 @@ class DecidePublicationForm(LockedForm):
             "氏名は入力しないでください。"
         ),
     )
-    reason = text_box("訂正の理由", 2, help_text="公開しません。公表ページには、訂正した日を表示します。")
-    published_on = day_box("公表日")
+    reason = textarea_field("訂正の理由", 2, help_text="公開しません。公表ページには、訂正した日を表示します。")
+    published_on = date_field("公表日")
     field_order = ("publication", "publication_ground", "held_until")
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
@@ -76,10 +79,10 @@ class DecidePublicationForm(LockedForm):
         return given | {"held_until": None}
 
 
-class PublishForm(CaseForm):
+class PublishForm(TwoColumnForm):
     """事故の公表."""
 
-    published_on = day_box("公表日")
+    published_on = date_field("公表日")
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @classmethod
@@ -92,10 +95,10 @@ class PublishForm(CaseForm):
         }
 
 
-class PublishBatchForm(CaseForm):
+class PublishBatchForm(TwoColumnForm):
     """一括公表."""
 
-    published_on = day_box("公表日")
+    published_on = date_field("公表日")
     # The cases that the page showed: nobody publishes one that they have not seen.
     incidents = forms.TypedMultipleChoiceField(coerce=int, widget=forms.MultipleHiddenInput)
 
@@ -104,6 +107,6 @@ class PublishBatchForm(CaseForm):
         shown = [str(value) for value in self.data.getlist("incidents")] if self.is_bound else []
         keys = [row.pk for row in waiting]
         # What was shown and waits no more is refused by the service, which says why.
-        self.fields["incidents"].choices = [(key, key) for key in {*keys, *filter(None, map(row_number, shown))}]
+        self.fields["incidents"].choices = [(key, key) for key in {*keys, *filter(None, map(parse_pk, shown))}]
         self.fields["incidents"].initial = keys
         self.fields["published_on"].initial = format_date(timezone.localdate())

@@ -11,16 +11,16 @@ from incidents.publication.postings import obstacle, possible_names
 from incidents.statements.joint_releases import incidents_of
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 
 
 @transaction.atomic
 def post_release(release: Statement, *, on: date, actor: Actor, names_checked: bool = False) -> ReleasePosting:
     """Show the whole release. Raises DomainError, and ValidationError for unchecked words that look like names."""
     for incident in sorted(incidents_of(release), key=lambda incident: incident.pk):
-        locked(incident, actor, "post_release")
+        lock_and_authorize(incident, actor, "post_release")
     release = Statement.objects.get(pk=release.pk)
     if refusal := obstacle(release, on):
         raise DomainError(refusal)
@@ -36,7 +36,7 @@ def post_release(release: Statement, *, on: date, actor: Actor, names_checked: b
 @transaction.atomic
 def take_down_release(release: Statement, *, reason: str, actor: Actor) -> ReleasePosting:
     """The incident's own page stays. Raises DomainError, ReasonRequired."""
-    locked(release.incident, actor, "take_down_release")
+    lock_and_authorize(release.incident, actor, "take_down_release")
     posting = ReleasePosting.objects.filter(statement=release, is_removed=False).first()
     if posting is None:
         raise DomainError("このプレスリリースは、公表ページに掲載していません。")

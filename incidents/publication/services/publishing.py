@@ -9,15 +9,15 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
 
-from incidents.account.readings import PUBLIC, differences
-from incidents.account.services import put_on_page
-from incidents.account.standing import require_account, standing_of
-from incidents.account.versions import Account
-from incidents.audiences.messages import logs_of
-from incidents.audiences.updates import is_still_true
+from incidents.follow_up_notices.sent_notices import logs_of
+from incidents.follow_up_notices.updates import is_still_true
 from incidents.models import AccountVersion, Audience, Incident, Publication, Statement, StatementKind
 from incidents.models.choices import Harm
 from incidents.models.incidents import HARMS
+from incidents.public_explanation.audience_texts import PUBLIC, differences
+from incidents.public_explanation.services import put_on_page
+from incidents.public_explanation.status import explanation_status, require_account
+from incidents.public_explanation.versions import PublicExplanation
 from incidents.publication.publishing import (
     UPDATED,
     Period,
@@ -33,10 +33,10 @@ from incidents.statements.joint_releases import incidents_of, statements_about
 from incidents.timeline.chronicle import is_same_day
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.facts import ChangedFact
-from nerima_core.history.writing import Actor
+from nerima_core.history.fact_snapshots import ChangedFact
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 
 
 class GroundRequired(DomainError):
@@ -82,7 +82,7 @@ def decide_publication(
 
     With `held_until`, a withheld publication comes up again on that day. Any other decision ends such a hold.
     """
-    incident = locked(incident, actor, "decide_publication")
+    incident = lock_and_authorize(incident, actor, "decide_publication")
     incident.check_lock(lock)
     action = "decide_publication"
     if not is_published(incident):
@@ -111,7 +111,7 @@ def _correct(incident: Incident, published_on: date | None, on: date, actor: Act
     keeps_day = is_same_day(former_day, incident.published_on)
     if not page_changes(incident) and keeps_day:
         return "decide_publication"
-    page = standing_of(incident).page
+    page = explanation_status(incident).page
     is_update = page is not None and keeps_day and _is_update(page, version)
     action = UPDATED if is_update else "decide_publication"
     incident.corrected_on = on
@@ -122,8 +122,8 @@ def _correct(incident: Incident, published_on: date | None, on: date, actor: Act
 
 def _is_update(page: AccountVersion, version: AccountVersion) -> bool:
     """Only 現在の状況 has moved on, a cause that was being investigated is known, or a feared leak has proved none."""
-    then = Account.of(page)
-    now = Account.of(version)
+    then = PublicExplanation.of(page)
+    now = PublicExplanation.of(version)
     if "調査中" in then.cause:
         now = replace(now, cause=then.cause)
     if now.is_harmless and not then.is_harmless and page.facts.get(HARMS["leakage"]) != Harm.YES.label:
@@ -133,10 +133,10 @@ def _is_update(page: AccountVersion, version: AccountVersion) -> bool:
 
 def page_changes(incident: Incident) -> list[ChangedFact]:
     """Return what a correction would change on the public page."""
-    standing = standing_of(incident)
+    standing = explanation_status(incident)
     if standing.page is None or standing.account is None:
         return []
-    return differences(Account.of(standing.page), standing.account, PUBLIC)
+    return differences(PublicExplanation.of(standing.page), standing.account, PUBLIC)
 
 
 def outdated_papers(incident: Incident) -> QuerySet[Statement]:
@@ -146,7 +146,7 @@ def outdated_papers(incident: Incident) -> QuerySet[Statement]:
     """
     papers = statements_about(incident)
     last = logs_of((incident.pk,))[incident.pk].last_to(Audience.PRESS)
-    standing = standing_of(incident)
+    standing = explanation_status(incident)
     if not (last and last.paper and standing.account and page_changes(incident) and is_still_true(last, standing)):
         return papers
     if differences(standing.held(last.version), standing.account, PUBLIC):
@@ -160,7 +160,7 @@ def publish_incident(incident: Incident, *, published_on: date, lock: int, on: d
 
     Raises AccountNotReady, ValidationError for a day before the case was known.
     """
-    incident = locked(incident, actor, "publish_incident")
+    incident = lock_and_authorize(incident, actor, "publish_incident")
     incident.check_lock(lock)
     if is_published(incident):
         raise AlreadyPublished

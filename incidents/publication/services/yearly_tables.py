@@ -8,18 +8,18 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 
-from incidents.account.standing import unready
 from incidents.models import IncidentStatus, YearlyTable
+from incidents.public_explanation.status import unready
 from incidents.publication import yearly
 from incidents.publication.sheets import CODE, as_it_stands
 from incidents.statements.staff_names import require_no_staff_names
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.web.obstacles import Obstacle
+from nerima_core.web.blockers import Blocker
 
 _TOO_EARLY = "年度が終わる前に、その年度の一覧は公表できません。"
 _MOST_NAMED = 5
@@ -69,7 +69,7 @@ def edit_yearly_table(
     table.printed = told if issued_on else None
     table.save_as(actor, action=action, reason=reason)
     if issued_on:
-        issued.keep(CODE, table, actor=actor)
+        issued_pdfs.keep(CODE, table, actor=actor)
     return table
 
 
@@ -88,10 +88,10 @@ def publish_yearly_table(year: int, *, on: date, actor: Actor) -> YearlyTable:
     return edit_yearly_table(year, issued_on=on, reason="", on=on, actor=actor, action="publish_yearly_table", **kept)
 
 
-def obstacles(year: int, on: date, lines: Sequence[yearly.Line] | None = None) -> list[Obstacle]:
+def obstacles(year: int, on: date, lines: Sequence[yearly.Line] | None = None) -> list[Blocker]:
     """What `publish_yearly_table` would refuse first on the day `on`; `lines`: the year's, if read already."""
     if on <= fiscal_year.last_day(year):
-        return [Obstacle(_TOO_EARLY)]
+        return [Blocker(_TOO_EARLY)]
     return _unready(year, yearly.lines(year) if lines is None else lines)
 
 
@@ -103,9 +103,9 @@ def _corrections(table: YearlyTable, told: Mapping[str, Any], reason: str, on: d
     return before if table.printed["rows"] == told["rows"] else [*before, {"on": on.isoformat(), "reason": reason}]
 
 
-def _unready(year: int, lines: Sequence[yearly.Line]) -> list[Obstacle]:
+def _unready(year: int, lines: Sequence[yearly.Line]) -> list[Blocker]:
     faults = [
-        Obstacle(f"{line.number}番は、受付前です", line.incident.get_absolute_url())
+        Blocker(f"{line.number}番は、受付前です", line.incident.get_absolute_url())
         for line in lines
         if line.incident.status == IncidentStatus.REPORTED
     ]
@@ -114,7 +114,7 @@ def _unready(year: int, lines: Sequence[yearly.Line]) -> list[Obstacle]:
     if numbers := [f"{line.number}番" for line in lines if line.incident in unconfirmed]:
         named = "、".join(numbers[:_MOST_NAMED]) + (f"など{len(numbers)}件" if numbers[_MOST_NAMED:] else "")
         faults.append(
-            Obstacle(f"{named}の対外説明が、未確定か要見直しです", reverse("confirm_accounts", query={"year": year}))
+            Blocker(f"{named}の対外説明が、未確定か要見直しです", reverse("confirm_accounts", query={"year": year}))
         )
     return faults
 

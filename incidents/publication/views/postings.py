@@ -2,14 +2,14 @@
 
 from django.forms import BaseForm
 
-from incidents.outward.drafts import changes_since_issue
+from incidents.external_documents.drafts import changes_since_issue
 from incidents.publication import postings
 from incidents.publication.forms.postings import NamesForm
 from incidents.publication.services import postings as services
-from incidents.statements.editors import StatementView
 from incidents.statements.sheets import code_of
-from nerima_core.web.editing import ServiceFormView
+from incidents.statements.view_helpers import StatementView
 from nerima_core.web.forms import ReasonForm, StepForm
+from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.sheets import sheet_html
 
 

@@ -8,8 +8,6 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 
-from incidents.account.standing import standing_of, standings_of
-from incidents.account.versions import Account
 from incidents.cases.views.answering import (
     COUNTS_COLUMN,
     KIND_COLUMN,
@@ -20,22 +18,24 @@ from incidents.cases.views.answering import (
     with_parts,
 )
 from incidents.models import Incident, PublicationPolicy, StatementKind
+from incidents.public_explanation.status import explanation_status, standings_of
+from incidents.public_explanation.versions import PublicExplanation
 from incidents.publication import publishing
 from incidents.publication.forms.publication import DecidePublicationForm, PublishBatchForm, PublishForm
 from incidents.publication.services import publishing as services
 from incidents.statements.joint_releases import statements_about
-from nerima_core.common import exporting
-from nerima_core.common.views import answer_form, go_to
+from nerima_core.common import list_exports
+from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.history.errors import StalePage
 from nerima_core.organization import rules
 from nerima_core.web import page_versions
 from nerima_core.web.columns import Column
-from nerima_core.web.refusals import refusals_in
+from nerima_core.web.error_handling import errors_to_form
 
 _ACTIONS = ["decide_publication", "publish_incident"]
 
 
-def _worded(label: str, words: Callable[[Account], str]) -> Column:
+def _worded(label: str, words: Callable[[PublicExplanation], str]) -> Column:
     """A column of a batch, whose rows have their `standing`."""
     return Column(label, lambda row: words(row.standing.account) if row.standing.account else "")
 
@@ -60,14 +60,16 @@ def publication_panel(request: HttpRequest, incident: Incident) -> dict[str, Any
     if is_published or incident.publication != services.Publication.AT_ONCE:
         may -= {"publish_incident"}
     releases = statements_about(incident).sent().with_dispatch().filter(kind=StatementKind.PRESS_RELEASE)
-    standing = standing_of(incident)
+    standing = explanation_status(incident)
     shown = standing.page or standing.version
     return {
         "publication": {
             "policy": policy,
             "overtaken": _overtaken_words(incident, policy),
             "suggestion": None if incident.publication else publishing.suggestion(incident, policy),
-            "words": Account.of(shown).content if shown and incident.publication in publishing.PUBLISHING else "",
+            "words": PublicExplanation.of(shown).content
+            if shown and incident.publication in publishing.PUBLISHING
+            else "",
             "differs": bool(standing.page and (standing.may_be_untrue or services.page_changes(incident))),
             "is_published": is_published,
             "releases": releases.select_related("posting") if is_published else [],
@@ -102,7 +104,7 @@ class DecidePublicationView(IncidentFormView):
             return {}
         return {
             "is_published": True,
-            "obstacle": standing_of(self.object).obstacle(),
+            "obstacle": explanation_status(self.object).obstacle(),
             "changes": services.page_changes(self.object),
             "takes_releases_down": services.outdated_papers(self.object).filter(posting__is_removed=False).exists(),
         }
@@ -127,12 +129,12 @@ class PublishIncidentView(IncidentFormView):
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         """The account comes first."""
-        if not (services.is_published(self.object) or standing_of(self.object).is_ready()):
-            return go_to(request, "confirm_account", pk=self.object.pk)
+        if not (services.is_published(self.object) or explanation_status(self.object).is_ready()):
+            return htmx_redirect(request, "confirm_account", pk=self.object.pk)
         return super().get(request, *args, **kwargs)
 
     def get_explanation(self) -> str:
-        account = standing_of(self.object).account
+        account = explanation_status(self.object).account
         if account is None:
             return ""
         return f"つぎの内容が一般に公開されます：{account.content}（発生元：{account.actor}、原因：{account.cause}）"
@@ -150,9 +152,9 @@ def publish_batch(request: HttpRequest) -> HttpResponse:
     standings = standings_of(rows)
     for row in rows:
         row.standing = standings[row.pk]
-    if exporting.asked(request):
+    if list_exports.asked(request):
         columns = [column.for_export() for column in BATCH_COLUMNS]
-        return exporting.answer(request, exporting.of("まとめて公表する事故", columns, rows, today), found)
+        return list_exports.answer(request, list_exports.of("まとめて公表する事故", columns, rows, today), found)
     form = PublishBatchForm(request.POST or None, waiting=rows)
     stale = None
     try:
@@ -160,11 +162,11 @@ def publish_batch(request: HttpRequest) -> HttpResponse:
     except StalePage as refusal:
         stale = refusal
     if period and form.is_valid() and not stale:
-        with refusals_in(form):
+        with errors_to_form(form):
             with page_versions.guard(request, lambda: rows):
                 done = services.publish_batch(period, on=today, actor=request.user, **form.arguments())
             messages.success(request, f"{len(done)}件を公表しました（{period.label}）。")
-            return go_to(request, "publish_batch")
+            return htmx_redirect(request, "publish_batch")
     context = {
         "form": form,
         "policy": policy,
@@ -173,8 +175,8 @@ def publish_batch(request: HttpRequest) -> HttpResponse:
         "columns": BATCH_COLUMNS,
         "rows": rows,
         "unready": [row for row in rows if not row.standing.is_ready()],
-        "exports": exporting.menu(request),
+        "exports": list_exports.menu(request),
     }
     if stale:
         return render(request, "incidents/publish_batch.html", context | {"stale_page": stale}, status=409)
-    return answer_form(request, "incidents/publish_batch.html", context, invalid=form.is_bound)
+    return render_form(request, "incidents/publish_batch.html", context, invalid=form.is_bound)

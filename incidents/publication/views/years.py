@@ -17,10 +17,10 @@ from incidents.publication import yearly
 from incidents.publication.forms.years import YearlyTableForm
 from incidents.publication.services import yearly_tables as services
 from nerima_core.common import fiscal_year
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.common.wareki.eras import FIRST_DAY
 from nerima_core.organization import rules
-from nerima_core.web.editing import ActionView, ServiceFormView, ServiceView
+from nerima_core.web.service_views import ActionView, ServiceFormView, ServiceView
 from nerima_core.web.sheets import sheet_pdf
 from nerima_core.web.word import word_response
 
@@ -114,7 +114,7 @@ def year_choices(asked: str, on: date) -> list[tuple[int, str, bool]]:
     this_year = fiscal_year.of(on)
     if this_year <= FIRST_DAY.year:  # the year before it has no era to be named by
         raise Http404
-    wanted = year if (year := row_number(asked)) and FIRST_DAY.year <= year <= this_year else this_year - 1
+    wanted = year if (year := parse_pk(asked)) and FIRST_DAY.year <= year <= this_year else this_year - 1
     years = {*range(min(yearly.first_year() or this_year, this_year - 1), this_year + 1), wanted}
     return [(year, fiscal_year.label(year), year == wanted) for year in sorted(years, reverse=True)]
 

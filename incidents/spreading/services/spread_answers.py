@@ -12,7 +12,7 @@ from incidents.models import Incident, Spread, SpreadAnswer, SpreadReply
 from incidents.statements.checks import known_day
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 

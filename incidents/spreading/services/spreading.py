@@ -10,9 +10,9 @@ from incidents.spreading.addressees import Whom, addressees
 from incidents.statements.staff_names import require_no_staff_names
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.web.tasks import open_rows
 from registry.records.surveys.services.campaigns import (
     Reminded,
@@ -32,7 +32,7 @@ def open_spread(
 
     Raises DuePassed, DomainError, NamesStaff, ValidationError.
     """
-    incident = locked(incident, actor, "open_spread")
+    incident = lock_and_authorize(incident, actor, "open_spread")
     asked = addressees(whom, incident, on)
     require_due(due_on, on)
     if not asked:
@@ -52,7 +52,7 @@ def open_spread(
 @transaction.atomic
 def remind_spread(spread: Spread, *, actor: Actor, on: date) -> Reminded:
     """督促: to the departments that have not answered, once a day. Raises DomainError."""
-    spread = locked(spread, actor, "remind_spread")
+    spread = lock_and_authorize(spread, actor, "remind_spread")
     words = f"横展開の照会が未回答です。{due_words(spread.due_on, on)}"
     (unanswered,) = open_rows("spreads", on)
     waiting = unanswered.filter(spread=spread, department__isnull=False)
@@ -62,21 +62,21 @@ def remind_spread(spread: Spread, *, actor: Actor, on: date) -> Reminded:
 @transaction.atomic
 def close_spread(spread: Spread, *, actor: Actor, on: date) -> Spread:
     """横展開の締切り: no further answer; who has not answered stays so and is listed."""
-    spread = locked(spread, actor, "close_spread")
+    spread = lock_and_authorize(spread, actor, "close_spread")
     return spread.store_as(actor, action="close_spread", status=SpreadStatus.CLOSED, closed_on=on)
 
 
 @transaction.atomic
 def move_spread_due(spread: Spread, *, due_on: date, reason: str, actor: Actor, on: date) -> Spread:
     """回答期限の変更, told to the departments that have not answered. Raises DuePassed, ReasonRequired."""
-    spread = locked(spread, actor, "move_spread_due")
+    spread = lock_and_authorize(spread, actor, "move_spread_due")
     return _set_due(spread, due_on, "move_spread_due", reason, actor, on)
 
 
 @transaction.atomic
 def reopen_spread(spread: Spread, *, due_on: date, reason: str, actor: Actor, on: date) -> Spread:
     """締切りの取消し: answers can come and be put right again, until a new day. Raises DuePassed, ReasonRequired."""
-    spread = locked(spread, actor, "reopen_spread")
+    spread = lock_and_authorize(spread, actor, "reopen_spread")
     spread.status, spread.closed_on = SpreadStatus.OPEN, None
     return _set_due(spread, due_on, "reopen_spread", reason, actor, on)
 

@@ -7,17 +7,17 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
-from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.case import ReportIncidentForm
+from incidents.cases.initial_response import first_hour
 from incidents.cases.views.relations import LinkIncidentView
 from incidents.models import SpreadAnswer, SpreadReply
 from incidents.spreading.forms import AnswerSpreadForm, EnterSpreadAnswerForm
 from incidents.spreading.services import spread_answers as services
 from nerima_core.organization import rules
 from nerima_core.web.columns import Column, state_column
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
+from nerima_core.web.service_views import ServiceFormView
 
 _ANSWERS = SpreadAnswer.objects.select_related("spread__incident", "found", "department", "partner")
 

@@ -14,11 +14,11 @@ from incidents.spreading.services import spreading as services
 from nerima_core.common.paging import ListPage
 from nerima_core.organization import rules
 from nerima_core.web.columns import NUMBER, Column, state_column
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.filters import ChipFilter
 from nerima_core.web.forms import MoveDueForm
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
+from nerima_core.web.service_views import ServiceFormView
 
 _OPEN = "open"  # no reply yet
 _STEPS = ["remind_spread", "close_spread", "move_spread_due", "reopen_spread"]

@@ -9,14 +9,14 @@ from django.forms.boundfield import BoundField
 from django.utils.html import format_html, format_html_join
 
 from nerima_core.administration.layouts.items import items_of
-from nerima_core.printing import faults, glyphs, parts
+from nerima_core.printing import glyphs, layout_parts, layout_validation
 from nerima_core.printing.catalog import Layout, for_layout
 from nerima_core.printing.errors import MissingGlyphs
+from nerima_core.printing.layout_parts import Path
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.part_names import group_of, label_of, meaning_of
-from nerima_core.printing.parts import Path
 from nerima_core.printing.seeds import OWN_LETTER
-from nerima_core.web.forms import Section, StepForm, area, day_box
+from nerima_core.web.forms import Section, StepForm, date_field, textarea_widget
 
 _LIMITS: dict[Path, int] = {("form_label",): 60, ("title",): 120}
 _LIMIT = 3000
@@ -42,7 +42,7 @@ class LayoutForm(StepForm):
     """The texts of one version, and the day from which they hold."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
-    valid_from = day_box(
+    valid_from = date_field(
         "使用開始日",
         help_text="この日以後の日付の書類に使用します。それより前の書類と、発出済み・提出済みの書類は変わりません。",
     )
@@ -52,7 +52,7 @@ class LayoutForm(StepForm):
         super().__init__(*args, **kwargs)
         self.stored: Layout = {**layout.as_mapping(), "lock": layout.lock}
         self.sheet = for_layout(layout.code)
-        self.stored_faults = faults.faults_of(self.stored)
+        self.stored_faults = layout_validation.faults_of(self.stored)
         self.items = items_of(self.stored)
         self.paths: dict[str, Path] = {}
         self._groups: dict[str, list[str]] = {}
@@ -78,9 +78,12 @@ class LayoutForm(StepForm):
 
     def places(self) -> list[tuple[str, str]]:
         """差込み項目の一覧: each as it is typed, with its meaning."""
-        if faults.WHOLE in self.stored_faults:
+        if layout_validation.WHOLE in self.stored_faults:
             return []
-        return [(f"{{{name}}}", meaning_of(self.sheet, self.stored, name)) for name in faults.places_of(self.stored)]
+        return [
+            (f"{{{name}}}", meaning_of(self.sheet, self.stored, name))
+            for name in layout_validation.places_of(self.stored)
+        ]
 
     def typed(self) -> Layout:
         """The layout as the fields hold it, right or wrong."""
@@ -89,7 +92,7 @@ class LayoutForm(StepForm):
         }
         if "draft_mark" in self.fields:
             texts[_DRAFT_MARK] = bool(self["draft_mark"].value())
-        layout = parts.with_texts(self.stored, texts)
+        layout = layout_parts.with_texts(self.stored, texts)
         if self.items is None:
             return layout
         removed = [key for key in self.items.removable(layout) if self[f"remove-{key}"].value()]
@@ -103,7 +106,9 @@ class LayoutForm(StepForm):
         for row in self._filled_rows():
             if not self._text(first := next(iter(row.values()))).strip():
                 self.add_error(first, f"{self.fields[first].label}を入力してください。")
-        for path, fault in (faults.dropped(self.stored, layout) | faults.faults_of(layout)).items():
+        for path, fault in (
+            layout_validation.dropped(self.stored, layout) | layout_validation.faults_of(layout)
+        ).items():
             self.add_error(names.get(path), fault)
         for name in set(names.values()).intersection(self.changed_data):
             if missing := glyphs.blocking(glyphs.missing(self._text(name))):
@@ -118,8 +123,12 @@ class LayoutForm(StepForm):
         return arguments | {"lock": given["lock"], "reason": given["reason"]}
 
     def _add_parts(self) -> None:
-        texts = parts.texts_of(self.stored)
-        if not texts[_FORM_LABEL] and not self.stored_faults and not faults.is_printed(self.stored, _FORM_LABEL):
+        texts = layout_parts.texts_of(self.stored)
+        if (
+            not texts[_FORM_LABEL]
+            and not self.stored_faults
+            and not layout_validation.is_printed(self.stored, _FORM_LABEL)
+        ):
             del texts[_FORM_LABEL]
         removable = self.items.removable(self.stored) if self.items else []
         last_of_item = {path[2]: path for path in texts if self.items and path[1:2] == (self.items.name,)}
@@ -138,7 +147,7 @@ class LayoutForm(StepForm):
         for number, row in enumerate(self._new_rows(), start=1):
             for key, name in row.items():
                 label = f"追加する項目{number}の{self.items.fields[key] if self.items else ''}"
-                widget = area(2) if key == "text" else None
+                widget = textarea_widget(2) if key == "text" else None
                 self._add(_ADDING, name, PartField(label=label, required=False, max_length=_LIMIT, widget=widget))
 
     def _add(self, group: str, name: str, field: forms.Field) -> None:
@@ -148,7 +157,7 @@ class LayoutForm(StepForm):
     def _field(self, path: Path, text: str) -> PartField:
         lines = sum(len(line) // _LINE + 1 for line in text.split("\n"))
         is_long = path not in _LIMITS and (lines > 1 or path[-1] in {"text", "lead"})
-        usual = faults.default_places(self.stored["code"], path)
+        usual = layout_validation.default_places(self.stored["code"], path)
         places = [_explained(name, meaning_of(self.sheet, self.stored, name)) for name in usual]
         is_heading = self.items is not None and path[-1] == "heading"
         is_name = is_heading or path[1:2] in {("labels",), ("options",), ("items",)}
@@ -157,12 +166,12 @@ class LayoutForm(StepForm):
             required=path == _TITLE or (bool(text.strip()) and is_name),
             strip=path in _LIMITS,
             max_length=_LIMITS.get(path, max(_LIMIT, len(text))),
-            widget=area(min(max(lines, 2), 12)) if is_long else None,
+            widget=textarea_widget(min(max(lines, 2), 12)) if is_long else None,
             help_text=format_html("{}{}", _HELP.get(path, ""), format_html_join("、", "<code>{{{}}}</code>{}", places)),
         )
 
     def _offers_draft_mark(self) -> bool:
-        return bool(self.stored["draft_mark"]) or faults.is_printed(self.stored, _DRAFT_MARK, True)
+        return bool(self.stored["draft_mark"]) or layout_validation.is_printed(self.stored, _DRAFT_MARK, True)
 
     def _new_rows(self) -> list[dict[str, str]]:
         """For each empty item, the names of its fields by the item's keys."""
@@ -174,7 +183,7 @@ class LayoutForm(StepForm):
 
     def _added_paths(self, layout: Layout) -> Iterator[tuple[Path, str]]:
         if self.items is not None:
-            stored = parts.keys_of(self.items.of(self.stored))
+            stored = layout_parts.keys_of(self.items.of(self.stored))
             added = [item["key"] for item in self.items.of(layout) if item["key"] not in stored]
             for item, row in zip(added, self._filled_rows(), strict=True):
                 yield from ((("wording", self.items.name, item, key), name) for key, name in row.items())

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from itertools import count
 from typing import Any
 
-from nerima_core.printing import parts
+from nerima_core.printing import layout_parts
 from nerima_core.printing.catalog import Layout, for_layout
 from nerima_core.printing.seeds import OWN_LETTER
 
@@ -26,7 +26,7 @@ class Items:
     def removable(self, layout: Layout) -> list[str]:
         """The keys of those that may go: what the law or the program needs in a letter stays."""
         if self.name == "items":
-            return parts.keys_of(self.of(layout))
+            return layout_parts.keys_of(self.of(layout))
         is_own = layout["code"].startswith(OWN_LETTER)
         return [
             item["key"]
@@ -43,7 +43,7 @@ class Items:
         # Answers are stored by key, so a question that was removed must not hand its key on.
         keys = (f"{_ADDED}{layout['lock']}_{number}" for number in count(1))
         kept[place:place] = [{"key": next(keys), **item} for item in added]
-        return parts.with_texts(layout, {("wording", self.name): kept})
+        return layout_parts.with_texts(layout, {("wording", self.name): kept})
 
 
 _BY_SHEET = {
@@ -55,7 +55,11 @@ _BY_SHEET = {
 def items_of(layout: Layout) -> Items | None:
     """None for a layout whose items are fixed."""
     items = _BY_SHEET.get(for_layout(layout["code"]).code)
-    listed = items and parts.at(layout, ("wording", items.name))
-    if not isinstance(listed, list) or (listed and not parts.keys_of(listed)) or layout["code"] == "letter-texts":
+    listed = items and layout_parts.at(layout, ("wording", items.name))
+    if (
+        not isinstance(listed, list)
+        or (listed and not layout_parts.keys_of(listed))
+        or layout["code"] == "letter-texts"
+    ):
         return None
     return items

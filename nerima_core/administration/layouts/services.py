@@ -10,12 +10,12 @@ from django.utils import timezone
 from nerima_core.administration.layouts.versions import listed, own_letter_pattern
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.printing.catalog import Layout
-from nerima_core.printing.faults import faults_of_parts
+from nerima_core.printing.layout_parts import PRINTED
+from nerima_core.printing.layout_validation import faults_of_parts
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.parts import PRINTED
 from nerima_core.printing.seeds import OWN_LETTER, is_own_letter
 
 

@@ -8,9 +8,9 @@ from operator import attrgetter
 from django.db.models import QuerySet
 
 from nerima_core.common import municipality
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.printing.catalog import all_sheets
-from nerima_core.printing.faults import faults_of_parts
+from nerima_core.printing.layout_validation import faults_of_parts
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.seeds import OWN_LETTER, seeds_of
 
@@ -32,7 +32,7 @@ def listed(day: date, stored: QuerySet[SheetLayout] | None = None) -> list[Sheet
 
 def is_on(code: str) -> bool:
     """Whether the module of this layout's sheet is."""
-    return modules.is_on(code, *(one.code for one in all_sheets() if one.family and code.startswith(one.family)))
+    return features.is_on(code, *(one.code for one in all_sheets() if one.family and code.startswith(one.family)))
 
 
 def own_letter_pattern(day: date) -> SheetLayout:

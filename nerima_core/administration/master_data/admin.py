@@ -6,7 +6,7 @@ from django.contrib import admin
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from nerima_core.administration.master_data.presenting import columns_of, visible_rows
+from nerima_core.administration.master_data.display import columns_of, visible_rows
 from nerima_core.administration.master_data.registry import Master, all_masters
 from nerima_core.organization.admin_base import ReferenceAdmin
 from nerima_core.organization.http import SignedInRequest

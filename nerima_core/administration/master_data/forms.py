@@ -11,10 +11,10 @@ from django.utils import timezone
 from nerima_core.administration.master_data.registry import Master
 from nerima_core.administration.master_data.services import lock_of
 from nerima_core.common.forms import WardFormMixin
-from nerima_core.common.last_days import LastDayForm
+from nerima_core.common.inclusive_end_dates import LastDayForm
 from nerima_core.organization.edit_effects import CONFIRMED, ConfirmingForm
-from nerima_core.organization.module_fields import hide_settings
-from nerima_core.organization.modules import is_on
+from nerima_core.organization.feature_fields import hide_settings
+from nerima_core.organization.features import is_on
 from nerima_core.web.forms import field_of
 
 REASON = "change_reason"  # as in the admin, whose forms ask for it under this name

@@ -13,7 +13,7 @@ from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.module_loading import autodiscover_modules
 
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.edit_effects import Effects, on_referring_rows
 from nerima_core.organization.models import AccessChange, User
 from nerima_core.web.columns import Column
@@ -126,7 +126,7 @@ class Master:
     @property
     def is_on(self) -> bool:
         """Whether its module is; a module owns a master by its code, or by its app."""
-        return modules.is_on(self.code, self.model._meta.app_label)
+        return features.is_on(self.code, self.model._meta.app_label)
 
     @property
     def has_period(self) -> bool:

@@ -10,8 +10,8 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import AccessChange, AccessChangeStatus
 from nerima_core.signin import approvals
 from nerima_core.web.columns import Column
-from nerima_core.web.editing import ActionView
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ActionView
 
 _CHANGES = AccessChange.objects.select_related("user", "actor")
 

@@ -11,8 +11,8 @@ from django.utils.functional import cached_property
 
 from nerima_core.administration.views.imports import announce_custom_fields, go_on, visible_runs
 from nerima_core.common.paging import ListPage
-from nerima_core.common.text import row_number
-from nerima_core.common.views import go_to, url_with
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect, query_string_with
 from nerima_core.exchange import missing_sections, presenting, registers, services
 from nerima_core.exchange.applying import report_of
 from nerima_core.exchange.cells import Choice, Day
@@ -20,7 +20,7 @@ from nerima_core.exchange.columns import Column
 from nerima_core.exchange.departments import DepartmentName
 from nerima_core.exchange.drafts import Outcome
 from nerima_core.exchange.importing import review
-from nerima_core.exchange.importing.fates import Fate
+from nerima_core.exchange.importing.cell_outcomes import CellOutcome
 from nerima_core.exchange.importing.forms import (
     AnswerForm,
     CorrectionForm,
@@ -30,11 +30,11 @@ from nerima_core.exchange.importing.forms import (
     SectionForm,
     TargetsForm,
 )
-from nerima_core.exchange.importing.operations import Kind, Range
+from nerima_core.exchange.importing.operations import OperationKind, Range
 from nerima_core.exchange.models import ImportRow, ImportRun, ImportSheetPart
+from nerima_core.web.error_handling import errors_to_form, errors_to_message
 from nerima_core.web.filters import ChipFilter
 from nerima_core.web.lists import ListView
-from nerima_core.web.refusals import refusals_as_message, refusals_in
 
 _LONG = 40  # characters from which a value is corrected in a box of several lines
 
@@ -87,7 +87,7 @@ class ViewImportView(ListView):
 
     def number(self, name: str) -> int | None:
         """Of the query string, as far as a column holds it."""
-        found = row_number(self.request.GET.get(name, ""))
+        found = parse_pk(self.request.GET.get(name, ""))
         return found if found is None else min(found, 2**31 - 1)
 
     @cached_property
@@ -108,7 +108,9 @@ class ViewImportView(ListView):
     def paginate(self, rows: Any) -> ListPage:
         """A row of the sheet that is asked for brings its entries along."""
         if "row" in self.request.GET and not self.request.GET.keys() & {"page", "outcome"} and self.part_at is not None:
-            self.request.GET = QueryDict(url_with(self.request.GET, page=self.report["parts"][self.part_at][2])[1:])
+            self.request.GET = QueryDict(
+                query_string_with(self.request.GET, page=self.report["parts"][self.part_at][2])[1:]
+            )
         return super().paginate(rows)
 
     @cached_property
@@ -154,18 +156,18 @@ class ViewImportView(ListView):
 
     def url(self, **changed: object) -> str:
         """This page at the same place, with nothing being corrected."""
-        return self.here + url_with(
+        return self.here + query_string_with(
             self.request.GET, **{"page": self.number("page") or "", "line": "", "column": ""} | changed
         )
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         context = presenting.run_page(self.request, self.run, self.report) | {"here": self.here, "labels": self.labels}
         context["may_review"] = may = "import_columns" in context["may"] and not context["waits"]
-        context |= {"refused": self.form, "query": url_with(self.request.GET, page=self.number("page") or "")}
+        context |= {"refused": self.form, "query": query_string_with(self.request.GET, page=self.number("page") or "")}
         context |= {
             "cancel_url": self.url(),
             "edit_url": self.url(range=""),
-            "kinds": [kind for kind in Kind if kind != Kind.FORM],
+            "kinds": [kind for kind in OperationKind if kind != OperationKind.FORM],
             "targets": list(self.register_columns),
             "custom_kinds": self.custom_kinds,
         }
@@ -222,7 +224,7 @@ class ViewImportView(ListView):
             "sheets": [
                 one | {"url": firsts[index], "is_here": index == part.sheet} for index, one in enumerate(sheets)
             ],
-            "legend": list(zip(Fate, sheets[part.sheet]["counts"], strict=True)),
+            "legend": list(zip(CellOutcome, sheets[part.sheet]["counts"], strict=True)),
             "cell_count": sum(sheets[part.sheet]["counts"]),
             "rows_before": urls[at - 1] if at and places[at - 1][0] == part.sheet else "",
             "rows_after": urls[at + 1] if at + 1 < len(places) and places[at + 1][0] == part.sheet else "",
@@ -279,7 +281,7 @@ class _ReviewStep(ViewImportView):
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         self.form = self.get_form()
         if self.form.is_valid():
-            with refusals_in(self.form):
+            with errors_to_form(self.form):
                 return self.go_back(self.perform())
         return self.get(request)
 
@@ -289,7 +291,7 @@ class _ReviewStep(ViewImportView):
     def go_back(self, run: ImportRun) -> HttpResponse:
         if run.job is not None and run.job.is_unfinished:
             return go_on(self.request, run)
-        return go_to(self.request, self.url(range="").removesuffix("?") + self.anchor)
+        return htmx_redirect(self.request, self.url(range="").removesuffix("?") + self.anchor)
 
 
 class OperateView(_ReviewStep):
@@ -340,7 +342,7 @@ class CorrectView(_ReviewStep):
         if "fill" not in self.request.POST:
             self.anchor = f"#line-{self.number('line')}"
             return self.correction_form(self.request.POST)
-        lines = {row_number(name.split("_")[1]) or 0 for name in self.request.POST if name.startswith("fill_")}
+        lines = {parse_pk(name.split("_")[1]) or 0 for name in self.request.POST if name.startswith("fill_")}
         cells = {
             value.fill: row.origin["place"] | {"column": value.edits}
             for row in self.run.found.filter(line__in=lines)
@@ -355,7 +357,7 @@ class StepBackView(_ReviewStep):
 
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         run = self.run
-        with refusals_as_message(request):
+        with errors_to_message(request):
             if "forget" in request.POST:
                 run = services.match(run, actor=self.user, note="保存した回答の解除", lasting=[], accepted=[])
             else:

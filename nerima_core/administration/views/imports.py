@@ -11,10 +11,10 @@ from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET, require_POST
 
 from nerima_core.common.paging import ListPage
-from nerima_core.common.plausibility.kinds import Kind
-from nerima_core.common.tables.writing import xlsx_bytes
+from nerima_core.common.plausibility.kinds import ValueKind
+from nerima_core.common.tables.writer import xlsx_bytes
 from nerima_core.common.templatetags.ui import chip
-from nerima_core.common.views import download, go_to
+from nerima_core.common.views import download, htmx_redirect
 from nerima_core.exchange import presenting, registers, services
 from nerima_core.exchange.applying import report_of
 from nerima_core.exchange.columns import Column as RegisterColumn
@@ -26,9 +26,9 @@ from nerima_core.files.kinds import MEDIA_TYPES, FileType
 from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.web.columns import NUMBER, Column
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
+from nerima_core.web.service_views import ServiceFormView
 
 
 class ImportListView(ListView):
@@ -148,7 +148,7 @@ def blank_table(request: HttpRequest, code: str) -> FileResponse:
     """ひな型: an Excel book with the headings of a register, to be filled in."""
     register = _register(request.user, code)
     columns = [column for column in register.resource().columns if column.exported and not column.readonly]
-    counts = [column.label for column in columns if column.kind is Kind.COUNT]
+    counts = [column.label for column in columns if column.kind is ValueKind.COUNT]
     book = BytesIO(xlsx_bytes([column.label for column in columns], [], register.label, figure_columns=counts))
     name = f"{register.label}.xlsx"
     return FileResponse(book, as_attachment=True, filename=name, content_type=MEDIA_TYPES[FileType.XLSX])
@@ -170,7 +170,7 @@ def confirm_import(request: HttpRequest, pk: int) -> HttpResponse:
             messages.info(request, "既に取り込まれています。")
         else:
             messages.error(request, str(refusal))
-        return go_to(request, "view_import", pk=pk)
+        return htmx_redirect(request, "view_import", pk=pk)
     if run.job is None:
         messages.success(request, f"{run.file_name}を取り込みました（新規{run.new:,}件、変更{run.changed:,}件）。")
     return go_on(request, run)
@@ -181,7 +181,7 @@ def cancel_import(request: HttpRequest, pk: int) -> HttpResponse:
     """取込みの取りやめ."""
     run = services.cancel_import(_run(request, pk, "cancel_import"), actor=request.user)
     messages.success(request, f"{run.file_name}の取込みを中止しました。")
-    return go_to(request, "import_list")
+    return htmx_redirect(request, "import_list")
 
 
 @require_GET
@@ -220,5 +220,5 @@ def announce_custom_fields(request: HttpRequest, headings: Iterable[str]) -> Non
 def go_on(request: HttpRequest, run: ImportRun, page: str = "view_import") -> HttpResponse:
     """To the progress of what is long, else to `page`."""
     if run.job is not None and run.job.is_unfinished:
-        return go_to(request, "view_job", pk=run.job.pk)
-    return go_to(request, page, pk=run.pk)
+        return htmx_redirect(request, "view_job", pk=run.job.pk)
+    return htmx_redirect(request, page, pk=run.pk)

@@ -13,16 +13,16 @@ from nerima_core.administration.layouts import services
 from nerima_core.administration.layouts.forms import LayoutForm
 from nerima_core.administration.layouts.versions import in_use_or_next, listed, own_letter_pattern, wrong_versions
 from nerima_core.common.templatetags.ui import chip
-from nerima_core.printing import faults
+from nerima_core.printing import layout_validation
 from nerima_core.printing.catalog import for_layout
 from nerima_core.printing.errors import UnknownSheet
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.seeds import OWN_LETTER, is_own_letter
 from nerima_core.web.columns import Column
-from nerima_core.web.editing import ActionView, ServiceFormView, ServiceView
 from nerima_core.web.filters import ChipFilter, SearchFilter
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ActionView, ServiceFormView, ServiceView
 
 # The words, the look and the icon of each state, in the order of the list.
 _STATES = {
@@ -212,8 +212,8 @@ def _preview(form: LayoutForm) -> dict[str, Any]:
     """The sheet as typed; a wrong part is named, and shown as plain words."""
     layout = {**form.typed()}
     layout["title"] = layout["title"] or "（標題）"
-    found = faults.faults_of(layout)
+    found = layout_validation.faults_of(layout)
     return {
-        "problems": faults.in_words(layout, found),
-        "fragment": faults.try_sample(faults.without_braces(layout, found)),
+        "problems": layout_validation.in_words(layout, found),
+        "fragment": layout_validation.try_sample(layout_validation.without_braces(layout, found)),
     }

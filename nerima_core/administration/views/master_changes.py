@@ -8,14 +8,14 @@ from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.functional import cached_property
 
-from nerima_core.administration.master_data import presenting
+from nerima_core.administration.master_data import display
 from nerima_core.administration.master_data.change_forms import ChangeForm
 from nerima_core.administration.master_data.forms import form_for
 from nerima_core.administration.master_data.registry import Occasion, all_masters
 from nerima_core.administration.master_data.services import change_setting
 from nerima_core.administration.master_data.timelines import DatedRow, Timeline, present_row
 from nerima_core.administration.views.masters import EditMasterView
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
 
@@ -42,10 +42,10 @@ class ChangeMasterView(EditMasterView):
     @cached_property
     def shown(self) -> DatedRow | None:
         """The form posts its row, because another may have come into force since it was opened."""
-        key = row_number(self.request.POST.get("row") or self.request.GET.get("row", ""))
+        key = parse_pk(self.request.POST.get("row") or self.request.GET.get("row", ""))
         if key is None:
             return present_row(self.master, self.today)
-        row: DatedRow = get_object_or_404(presenting.visible_rows(self.master, self.user), pk=key)
+        row: DatedRow = get_object_or_404(display.visible_rows(self.master, self.user), pk=key)
         return row
 
     @cached_property

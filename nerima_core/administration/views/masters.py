@@ -12,13 +12,13 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views import generic
 
-from nerima_core.administration.master_data import presenting
+from nerima_core.administration.master_data import display
 from nerima_core.administration.master_data.forms import REASON, form_for
 from nerima_core.administration.master_data.registry import Group, Master, all_masters
 from nerima_core.administration.master_data.services import save_master
 from nerima_core.common.paging import ListPage
-from nerima_core.common.text import row_number
-from nerima_core.common.views import go_to, return_url
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect, return_url
 from nerima_core.history import changes, conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
@@ -26,9 +26,9 @@ from nerima_core.organization.edit_effects import CONFIRMED
 from nerima_core.organization.models import AccessChange
 from nerima_core.web.base import PageMixin
 from nerima_core.web.columns import Column
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.filters import Filter, ParameterFilter, SearchFilter
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ServiceFormView
 
 INDEX = ("マスタ管理", "master_list")
 
@@ -39,9 +39,9 @@ class MasterIndexView(PageMixin, generic.View):
     def get(self, request: HttpRequest) -> HttpResponse:
         """The page."""
         context = {
-            "groups": presenting.index_for(self.user),
+            "groups": display.index_for(self.user),
             "closed_days_group": Group.DISCLOSURES.value,
-            "occasions": presenting.occasions_for(self.user),
+            "occasions": display.occasions_for(self.user),
         }
         return render(request, "administration/master_list.html", context)
 
@@ -63,7 +63,7 @@ class MasterMixin(PageMixin):
 
     def get_row(self) -> Any:
         """The row of the URL's `pk`."""
-        return get_object_or_404(presenting.visible_rows(self.master, self.user), pk=self.kwargs["pk"])
+        return get_object_or_404(display.visible_rows(self.master, self.user), pk=self.kwargs["pk"])
 
     def get_breadcrumbs(self) -> list[str]:
         """The index and the master's list."""
@@ -91,10 +91,10 @@ class MasterRowsView(MasterMixin, ListView):
         return [*search, *(ParameterFilter(field.name, str(field.verbose_name), field.choices) for field in fields)]
 
     def get_queryset(self) -> QuerySet:
-        return self.master.listed(presenting.visible_rows(self.master, self.user))
+        return self.master.listed(display.visible_rows(self.master, self.user))
 
     def get_columns(self) -> list[Column]:
-        return presenting.columns_of(self.master, self.today, may_edit=self.may_edit)
+        return display.columns_of(self.master, self.today, may_edit=self.may_edit)
 
     def get_empty(self) -> dict[str, str]:
         return {} if self.is_filtered() else {"title": f"{self.title}は登録されていません"}
@@ -118,9 +118,9 @@ class MasterDetailView(MasterMixin, generic.View):
             "view": self,
             "master": master,
             "row": row,
-            "state": presenting.state_chip(row, self.today) if master.has_period else "",
-            "may_end": presenting.may_be_ended(master, row, self.today),
-            "terms": presenting.terms_of(master, row),
+            "state": display.state_chip(row, self.today) if master.has_period else "",
+            "may_end": display.may_be_ended(master, row, self.today),
+            "terms": display.terms_of(master, row),
             "links": master.links(row) if master.links else (),
             "entries": changes.entries([row]),
         }
@@ -174,10 +174,10 @@ class EditMasterView(MasterMixin, ServiceFormView):
     def succeed(self, result: AccessChange | None) -> HttpResponse:
         if result is not None:
             messages.warning(self.request, result.pending_message)
-            return go_to(self.request, "access_change_list")
+            return htmx_redirect(self.request, "access_change_list")
         response = super().succeed(result)
         url = self.master.after_save(self.user) if self.master.after_save else ""
-        return go_to(self.request, url) if url else response
+        return htmx_redirect(self.request, url) if url else response
 
     def get_success_message(self, result: Any) -> str:
         return self.success_message.format(master=self.master.title, row=self.row)
@@ -215,16 +215,16 @@ class CreateMasterView(EditMasterView):
         initial |= {
             field.name: query[field.name] for field in model._meta.fields if field.choices and field.name in query
         }
-        keys = {field.name: row_number(query.get(field.name, "")) for field in model._meta.fields if field.is_relation}
+        keys = {field.name: parse_pk(query.get(field.name, "")) for field in model._meta.fields if field.is_relation}
         return ({} if self.original else initial) | {name: key for name, key in keys.items() if key}
 
     @cached_property
     def original(self) -> Any:
         """The row that is copied. Only rows with a period are: the copy follows where the original ends."""
-        key = row_number(self.request.GET.get("copy", ""))
+        key = parse_pk(self.request.GET.get("copy", ""))
         if key is None or not self.master.has_period or self.request.method == "POST":
             return None
-        return presenting.visible_rows(self.master, self.user).filter(pk=key).first()
+        return display.visible_rows(self.master, self.user).filter(pk=key).first()
 
     def form_options(self) -> dict[str, Any]:
         if self.original is None:
@@ -271,4 +271,4 @@ class EndMasterView(EditMasterView):
         """The row's page, where it can be copied for the period that follows."""
         if "next" in self.request.GET:
             return self.get_back_url()
-        return presenting.row_url("view_master", self.master, self.row)
+        return display.row_url("view_master", self.master, self.row)

@@ -14,16 +14,16 @@ from django.views.decorators.http import require_GET, require_POST
 
 from nerima_core.common.paging import ListPage
 from nerima_core.common.templatetags.ui import chip
-from nerima_core.common.views import go_to, local_url
+from nerima_core.common.views import htmx_redirect, local_url
 from nerima_core.notices import jobs, presenting, queue, services
 from nerima_core.notices.former_posts import with_readable_text
 from nerima_core.notices.forms import ChooseMailForm
 from nerima_core.notices.models import Job, Notice
 from nerima_core.organization import rules
 from nerima_core.web.columns import NUMBER, Column
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
+from nerima_core.web.service_views import ServiceFormView
 
 
 def _state_cell(row: presenting.JobRow) -> SafeString:
@@ -103,7 +103,7 @@ def cancel_job(request: HttpRequest, pk: int) -> HttpResponse:
     job = rules.find(Job.objects.all(), request.user, "cancel_job", pk=pk)
     jobs.cancel(job, actor=request.user)
     messages.success(request, "処理を取り消しました。")
-    return go_to(request, "view_job", pk=pk)
+    return htmx_redirect(request, "view_job", pk=pk)
 
 
 @require_POST
@@ -112,7 +112,7 @@ def restart_job(request: HttpRequest, pk: int) -> HttpResponse:
     job = rules.find(Job.objects.all(), request.user, "restart_job", pk=pk)
     jobs.restart(job, actor=request.user)
     messages.success(request, "再実行を受け付けました。")
-    return go_to(request, "view_job", pk=pk)
+    return htmx_redirect(request, "view_job", pk=pk)
 
 
 class NoticeListView(ListView):
@@ -146,7 +146,7 @@ def read_notice(request: HttpRequest, pk: int) -> HttpResponse:
     """お知らせの確認: leads to what it tells of, else back to the list."""
     notice = rules.find(Notice.objects.all(), request.user, "read_notice", pk=pk)
     services.read_notice(notice, actor=request.user, at=timezone.now())
-    return go_to(request, local_url(notice.url) or "notice_list")
+    return htmx_redirect(request, local_url(notice.url) or "notice_list")
 
 
 class ReadAllNoticesView(NoticeListView):
@@ -155,7 +155,7 @@ class ReadAllNoticesView(NoticeListView):
     def post(self, request: HttpRequest) -> HttpResponse:
         count = services.read_all_notices(actor=self.user, at=timezone.now())
         messages.success(request, f"お知らせ{count:,}件を確認済みにしました。")
-        return go_to(request, "notice_list")
+        return htmx_redirect(request, "notice_list")
 
 
 class ChooseMailView(ServiceFormView):

@@ -10,11 +10,11 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.utils.html import format_html
 
-from nerima_core.common.last_days import last_day
+from nerima_core.common.inclusive_end_dates import last_day
 from nerima_core.common.paging import ListPage
 from nerima_core.common.templatetags.ui import chip
-from nerima_core.common.text import row_number
-from nerima_core.common.views import answer_form, as_of, go_to
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect, render_form, requested_date
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import effects, presenting, reorganizing, rules, staffing
 from nerima_core.organization.errors import NamedTwice, NameTaken
@@ -23,12 +23,12 @@ from nerima_core.organization.models import Assignment, Department, Organization
 from nerima_core.signin.ldap import comparison
 from nerima_core.signin.presenting import directory_note
 from nerima_core.web.columns import Column, words_column
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.error_handling import errors_to_form
 from nerima_core.web.filters import SearchFilter
 from nerima_core.web.last_day_columns import last_day_column
 from nerima_core.web.lists import ListView
-from nerima_core.web.refusals import refusals_in
 from nerima_core.web.routes import link_to
+from nerima_core.web.service_views import ServiceFormView
 
 CHOICE = "to:"
 
@@ -81,7 +81,7 @@ def view_department(request: HttpRequest, pk: int) -> HttpResponse:
     """組織: its days, who was before and after, and what is there on a day."""
     rows = Department.objects.select_related("parent__parent")
     department = rules.find(rows, request.user, "view_department", pk=pk)
-    asked = as_of(request)
+    asked = requested_date(request)
     context = {
         "department": department,
         "last_day": last_day(department.valid_to),
@@ -130,7 +130,7 @@ def reorganize(request: HttpRequest) -> HttpResponse:
     if form.is_valid() and step != "edit":
         before, after, on = list(form.cleaned_data["before"]), form.after(), form.cleaned_data["on"]
         choices = _choices(request)
-        with refusals_in(form), _at_its_name(form):
+        with errors_to_form(form), _at_its_name(form):
             reorganizing.check(before, after, on=on)
             context["preview"] = presenting.preview(request.user, before, after, on, choices)
             context["is_final"] = on <= timezone.localdate()
@@ -141,8 +141,8 @@ def reorganize(request: HttpRequest) -> HttpResponse:
                     before, after, on=on, actor=request.user, reason=reason, choices=choices
                 )
                 messages.success(request, f"{format_date(on)}の組織改正を行いました。")
-                return go_to(request, "view_department", pk=(found or before)[0].pk)
-    return answer_form(request, "organization/reorganize.html", context, invalid=bool(form.errors))
+                return htmx_redirect(request, "view_department", pk=(found or before)[0].pk)
+    return render_form(request, "organization/reorganize.html", context, invalid=bool(form.errors))
 
 
 @contextmanager
@@ -165,11 +165,11 @@ def hand_over(request: HttpRequest) -> HttpResponse:
         move = {name: value for name, value in form.arguments().items() if name != "reason"}
         context |= {"plan": staffing.plan_hand_over(actor=request.user, **move), "is_final": on <= timezone.localdate()}
         if step == "carry_out":
-            with refusals_in(form):
+            with errors_to_form(form):
                 staffing.hand_over(actor=request.user, **form.arguments())
                 messages.success(request, f"{person.name}さんの異動（{format_date(on)}）を記録しました。")
-                return go_to(request, "people_list")
-    return answer_form(request, "organization/hand_over.html", context, invalid=bool(form.errors))
+                return htmx_redirect(request, "people_list")
+    return render_form(request, "organization/hand_over.html", context, invalid=bool(form.errors))
 
 
 class StandInView(ServiceFormView):
@@ -191,5 +191,5 @@ def _posted(request: HttpRequest) -> Any:
 
 def _choices(request: HttpRequest) -> dict[str, int]:
     """The successors chosen for the rows of a split; what is no number was not chosen."""
-    sent = {name: row_number(value) for name, value in request.POST.items() if name.startswith(CHOICE)}
+    sent = {name: parse_pk(value) for name, value in request.POST.items() if name.startswith(CHOICE)}
     return {name.removeprefix(CHOICE): place for name, place in sent.items() if place is not None}

@@ -18,7 +18,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.models import User
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 
 Context = dict[str, object]
 _TEMPLATE = "administration/file_findings.html"

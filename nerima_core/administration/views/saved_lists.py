@@ -8,15 +8,15 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import Resolver404, resolve
 from django.views.decorators.http import require_POST
 
-from nerima_core.common.forms import WardForm
-from nerima_core.common.views import go_to
+from nerima_core.common.forms import ProjectForm
+from nerima_core.common.views import htmx_redirect
 from nerima_core.organization import rules, saved_lists
 from nerima_core.organization.models import SavedList
 from nerima_core.organization.permissions import RULES
-from nerima_core.web.refusals import refusals_as_message
+from nerima_core.web.error_handling import errors_to_message
 
 
-class SaveListForm(WardForm):
+class SaveListForm(ProjectForm):
     """名前 for the filters of `address`, a list as it is shown."""
 
     name = forms.CharField(label="条件の名称", max_length=40)
@@ -43,12 +43,12 @@ def save_list(request: HttpRequest) -> HttpResponse:
     path, query = form.cleaned_data["address"]
     if form.is_valid():
         name = form.cleaned_data["name"]
-        with refusals_as_message(request):
+        with errors_to_message(request):
             saved_lists.save_list(request.user, path=path, query=query, name=name)
             messages.success(request, f"条件「{name}」を保存しました。")
     else:
         messages.error(request, " ".join(message for errors in form.errors.values() for message in errors))
-    return go_to(request, f"{path}?{query}")
+    return htmx_redirect(request, f"{path}?{query}")
 
 
 @require_POST
@@ -57,4 +57,4 @@ def remove_saved_list(request: HttpRequest, pk: int) -> HttpResponse:
     row = rules.find(SavedList.objects.all(), request.user, "remove_saved_list", pk=pk)
     row.delete()
     messages.success(request, f"条件「{row.name}」を削除しました。")
-    return go_to(request, row.address)
+    return htmx_redirect(request, row.address)

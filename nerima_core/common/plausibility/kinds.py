@@ -5,12 +5,12 @@ import unicodedata
 from enum import Flag, auto
 from functools import cache, lru_cache
 
-from nerima_core.common.plausibility.neighbours import PAGE_NUMBER, TOTAL
-from nerima_core.common.text import as_seen, without_radicals
+from nerima_core.common.plausibility.outliers import PAGE_NUMBER, TOTAL
+from nerima_core.common.text import strip_invisible, without_radicals
 from nerima_core.common.values.counts import QUALIFIER
 
 
-class Kind(Flag):
+class ValueKind(Flag):
     """NAME is any other text of one line."""
 
     PERSON = auto()
@@ -23,10 +23,10 @@ class Kind(Flag):
     TEXT = auto()
 
 
-_PARTIES = Kind.PERSON | Kind.ORGANISATION
-_NAMES = _PARTIES | Kind.NAME
-_FIGURES = Kind.COUNT | Kind.DATE
-_ANY = _NAMES | _FIGURES | Kind.CHOICE | Kind.ITEMS | Kind.TEXT
+_PARTIES = ValueKind.PERSON | ValueKind.ORGANISATION
+_NAMES = _PARTIES | ValueKind.NAME
+_FIGURES = ValueKind.COUNT | ValueKind.DATE
+_ANY = _NAMES | _FIGURES | ValueKind.CHOICE | ValueKind.ITEMS | ValueKind.TEXT
 _UNUSUAL = re.compile("[※*＊†注\\[¹²³⁴-⁹₀-₉①-⑳⓫-⓾❶-➓\u00ad\u200b-\u200d\u2060\ufeff\u2e80-\u2fd5\u3099\u309a]")
 _VOICED = re.compile(".[\u3099\u309a]")
 _RAISED = r"(?<![mｍ⁰¹²³⁴-⁹])(?<!×10)[※*＊注]?⁽?[⁰¹²³⁴-⁹]+⁾?"  # but for m² and powers of ten
@@ -66,16 +66,16 @@ _DOUBTS = (
     (_ANY, r"[\ufffd\ufffc]|[縺繧繝][^ぁ-ん縺繧繝]|[Â-ï][¡-¿]|\?\?|&#x?[0-9A-Fa-f]+;|\(cid:\d+\)", _GARBLED),
     (_ANY, r"[Œƒ‚ˆ‰‹][¡-ÿ]|_x[0-9A-F]{4}_", _GARBLED),
     (_ANY, rf"\?(?:(?<=[{_KANJI}ァ-ー].)(?=[{_KANJI}ァ-ー])|(?<![^\s、].)(?=[{_KANJI}]))", _GARBLED),
-    (_NAMES | Kind.COUNT | Kind.ITEMS, r"[?？](?:(?<![ぁ-んA-Za-z/].)|(?<=\?)(?=[ぁ-鿿]))", _GARBLED),
+    (_NAMES | ValueKind.COUNT | ValueKind.ITEMS, r"[?？](?:(?<![ぁ-んA-Za-z/].)|(?<=\?)(?=[ぁ-鿿]))", _GARBLED),
     (_NAMES, r"[〓\u2e80-\u2fd5]|&(?:amp|nbsp|quot);", _GARBLED),
     (_PARTIES, r"[?？□■]", _GARBLED),
     (_ANY, r"^(?:#(?:REF!|N/A|VALUE!|DIV/0!|NAME\?|NUM!|##+)|\d\.\d+E\+\d+)$", "表計算ソフトのエラー表示などです。"),
-    (Kind.ITEMS | Kind.TEXT, rf"(?<=\n)(?!\d+/\d+$)(?:{PAGE_NUMBER})$", _NOTE),
+    (ValueKind.ITEMS | ValueKind.TEXT, rf"(?<=\n)(?!\d+/\d+$)(?:{PAGE_NUMBER})$", _NOTE),
     (_NAMES, r"※", _NOTE),
     (_FIGURES, rf"\d\s*{_SMALL}|{_SMALL}\s*\d", _NOTE),
     (_PARTIES, rf"\A{_SIGN}|(?:{_SIGN}|[（(](?:\d\d?|再掲)[)）])\Z", _NOTE),
     (_PARTIES, r"\A(?!未定).*[（(](?:旧|[^)）]*(?:\d年|変更|廃止|予定|続き))", _NOTE),
-    (Kind.ITEMS, r"(?<=\n)\d+$", _NOTE),
+    (ValueKind.ITEMS, r"(?<=\n)\d+$", _NOTE),
     (_PARTIES, r"\A(?!.[)）])[^（(]*[)）]|(?:[（(][^)）]*|[…・]|\.{3}|式会|\A(?:株式|有限|合同)会社)\Z", _CUT_OFF),
     (_PARTIES, rf"\A(?:{TOTAL}|{PAGE_NUMBER}|{_STAND_IN}|[（(][^（()）]*[)）])\Z", _OTHER_KIND),
     (_PARTIES, rf"(?:\A|[\s全計他]|ほか)(?:[\d,]+|(?<=[全計])[一二三四五六七八九十]+)\s*(?:{_UNIT})\Z", _OTHER_KIND),
@@ -83,31 +83,39 @@ _DOUBTS = (
     (_PARTIES, r"(?:。|現在|一覧|名簿|名称|[者社先体]名|御中|\s[様殿])\Z", _OTHER_KIND),
     (_NAMES, r"\A[（(【]?(?:記[入載])?例[)）】：:]", _EXAMPLE),
     (_PARTIES, r"(?<![一二三四五六七八九〇])([○◯〇●△×])\1", _EXAMPLE),
-    (_PARTIES | Kind.ITEMS, r"\A(?:[RHS]|令和|平成)?\d[-\d\s,./年月日]*\Z", _OTHER_KIND),
-    (Kind.COUNT, r"\A(?:[RHS]?\d+([-./])\d+\1\d+|[-▲]\d+|\d+\.0*[1-9]\d*|\d+\s\d+)[人名件]?\Z", _OTHER_KIND),
-    (Kind.COUNT, rf"(?:{QUALIFIER}|[a-zａ-ｚ]{{2}}\.?)[\s:：]*\d", _BEFORE_COUNT),
-    (Kind.COUNT, r"^(?!(?:合?計|延べ?|約|およそ|\s)+\d)[^\W\d]\D*[\d,，]+$", _BEFORE_COUNT),  # and no unit behind it
+    (_PARTIES | ValueKind.ITEMS, r"\A(?:[RHS]|令和|平成)?\d[-\d\s,./年月日]*\Z", _OTHER_KIND),
+    (ValueKind.COUNT, r"\A(?:[RHS]?\d+([-./])\d+\1\d+|[-▲]\d+|\d+\.0*[1-9]\d*|\d+\s\d+)[人名件]?\Z", _OTHER_KIND),
+    (ValueKind.COUNT, rf"(?:{QUALIFIER}|[a-zａ-ｚ]{{2}}\.?)[\s:：]*\d", _BEFORE_COUNT),
     (
-        Kind.ORGANISATION,
+        ValueKind.COUNT,
+        r"^(?!(?:合?計|延べ?|約|およそ|\s)+\d)[^\W\d]\D*[\d,，]+$",
+        _BEFORE_COUNT,
+    ),  # and no unit behind it
+    (
+        ValueKind.ORGANISATION,
         r"\A(?!未定|.*(?:[課部局室所校園館係]|センター|委員会))[^（(]*、",
         "複数の相手方と思われます。",
     ),
-    (Kind.ORGANISATION, rf"\A(?!未定|.*(?:企業体|JV|ＪＶ))(?>.*?(?:{_FORM})){{2}}", "複数の相手方と思われます。"),
-    (Kind.PERSON, rf"{_POSTS}|..者\Z|[\d、,，/／（(]|(?:[{_KANJI}]+\s+){{2}}\S", "氏名のほかの内容があるようです。"),
+    (ValueKind.ORGANISATION, rf"\A(?!未定|.*(?:企業体|JV|ＪＶ))(?>.*?(?:{_FORM})){{2}}", "複数の相手方と思われます。"),
+    (
+        ValueKind.PERSON,
+        rf"{_POSTS}|..者\Z|[\d、,，/／（(]|(?:[{_KANJI}]+\s+){{2}}\S",
+        "氏名のほかの内容があるようです。",
+    ),
 )
 
 
-def normalised(text: str, kind: Kind) -> str:
+def normalised(text: str, kind: ValueKind) -> str:
     """With ideographs for radicals, and without invisible characters and the marks of footnotes.
 
     A text keeps a mark that is written on the line, and any value keeps the marks that its own lines explain.
     """
     if not _UNUSUAL.search(text):
         return text
-    text = _VOICED.sub(lambda pair: unicodedata.normalize("NFC", pair[0]), as_seen(without_radicals(text)))
+    text = _VOICED.sub(lambda pair: unicodedata.normalize("NFC", pair[0]), strip_invisible(without_radicals(text)))
     text = _MARK_OF_FIGURE.sub("", text) if kind in _FIGURES else text
     is_explained = re.search(r"\n\s*[（(]?[※*＊†注⁽¹²³]", text)
-    return text if is_explained else (_RAISED_MARK if kind is Kind.TEXT else _MARK).sub("", text)
+    return text if is_explained else (_RAISED_MARK if kind is ValueKind.TEXT else _MARK).sub("", text)
 
 
 def _is_debris(text: str) -> bool:
@@ -119,12 +127,12 @@ def _is_debris(text: str) -> bool:
 
 
 @cache
-def _doubts_of(kind: Kind) -> list[tuple[re.Pattern[str], str]]:
+def _doubts_of(kind: ValueKind) -> list[tuple[re.Pattern[str], str]]:
     return [(re.compile(pattern, re.MULTILINE), words) for kinds, pattern, words in _DOUBTS if kind in kinds]
 
 
 @lru_cache(maxsize=4096)  # a column repeats its values
-def doubt(text: str, kind: Kind) -> str:
+def doubt(text: str, kind: ValueKind) -> str:
     """A Japanese sentence that quotes the place and says why it may be wrong; empty for a plausible value."""
     if _MISREAD.search(text.encode("cp932", "ignore")) or _is_debris(text):
         return f"「{' '.join(text[:30].split())}」：{_GARBLED}"

@@ -14,8 +14,8 @@ from typing import Any
 
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.budget import Budget, OverBudget, too_large
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.decoding import decode_leniently
-from nerima_core.common.tables.shapes import TableError
 
 ZIP = b"PK\x03\x04"
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any, Literal
 
 from nerima_core.common.tables import limits
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.datatypes import TableError
 
 Kind = Literal["unpacked", "nodes", "elements", "rows", "repeated", "cells", "characters", "ranges", "merged"]
 TOO_LARGE = "ファイルの中身が大きすぎます。不要なシート、書式および画像を除いて保存し直してください。"

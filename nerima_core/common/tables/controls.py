@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.budget import Budget
-from nerima_core.common.tables.sheets import Aside, AsideKind, Merge, SheetRow
+from nerima_core.common.tables.sheets import Merge, NonCellContent, NonCellKind, SheetRow
 
 UNREAD = "（読み取れないフォームの部品）"
 # What a new control is called. People shrink it out of sight instead of deleting it.
@@ -33,7 +33,11 @@ class Control(NamedTuple):
 
 
 def with_controls(
-    rows: list[SheetRow], controls: Sequence[Control], merges: Sequence[Merge], asides: list[Aside], budget: Budget
+    rows: list[SheetRow],
+    controls: Sequence[Control],
+    merges: Sequence[Merge],
+    asides: list[NonCellContent],
+    budget: Budget,
 ) -> list[SheetRow]:
     """A control above a merged range goes into its first cell. One whose words are not known is added to `asides`."""
     if not controls:
@@ -55,7 +59,9 @@ def with_controls(
         if text and len(labels) == unnamed:
             text = ""
         elif text and unnamed:
-            asides.append(Aside(AsideKind.PICTURE, "（どの語に付くか分からないチェックボックス）", number, column))
+            asides.append(
+                NonCellContent(NonCellKind.PICTURE, "（どの語に付くか分からないチェックボックス）", number, column)
+            )
             labels = []
         words = iter(labels if unnamed else ())
         boxes = ("　".join("□■"[one.is_ticked] + (one.words or next(words, "")) for one in line) for line in lines)

@@ -4,7 +4,7 @@ import io
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.datatypes import TableError
 
 if TYPE_CHECKING:
     from bs4 import UnicodeDammit

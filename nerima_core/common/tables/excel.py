@@ -14,13 +14,21 @@ from openpyxl.formula.translate import Translator, TranslatorError
 from openpyxl.utils import column_index_from_string
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_ISO8601, to_excel
 
-from nerima_core.common.tables import archives, excel_drawings, excel_styles, limits, number_formats, raised, symbols
+from nerima_core.common.tables import (
+    archives,
+    excel_drawings,
+    excel_styles,
+    limits,
+    number_formats,
+    superscripts,
+    symbols,
+)
 from nerima_core.common.tables.budget import Budget
 from nerima_core.common.tables.controls import with_controls
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.excel_layout import COLUMN, MAIN, MERGE, ROW, WORKBOOK, SheetLayout, Workbook
-from nerima_core.common.tables.guards import unguard
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.common.tables.sheets import NOTHING, Aside, AsideKind, Book, SheetBuilder, SheetRow
+from nerima_core.common.tables.formula_escaping import unguard
+from nerima_core.common.tables.sheets import NOTHING, Book, NonCellContent, NonCellKind, SheetBuilder, SheetRow
 from nerima_core.common.tables.values import moment_text, number_text
 
 _BROKEN = "Excelファイルとして開けません。Excelで開いて保存し直してください。"
@@ -45,7 +53,7 @@ class _Rich(NamedTuple):
 
     text: str
     left: tuple[str, ...]
-    unread: str = ""  # as `raised.rendered`
+    unread: str = ""  # as `superscripts.rendered`
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
@@ -68,7 +76,7 @@ class _Reader:
         self.strings = [self._string(one) for one in self._elements("sharedStrings", f"{MAIN}si")]
         self.shared: dict[str, tuple[str, str]] = {}  # formulas, each with the cell that spells it out
         self.has_formulas = False
-        self.asides: list[Aside] = []
+        self.asides: list[NonCellContent] = []
         self.place = 0, 0  # of the cell that is being read
 
     def _elements(self, kind: str, *tags: str) -> Iterator[Any]:
@@ -132,20 +140,20 @@ class _Reader:
                 cells += [""] * (column - len(cells))
                 cells[column - 1] = text
                 if not isinstance(value, str) and value.unread:
-                    self._note(AsideKind.RAISED, value.unread)
+                    self._note(NonCellKind.RAISED, value.unread)
                 left = (text, "") if isinstance(value, str) else value.left
                 if left[style.is_struck] != text:
                     unstruck[column - 1] = left[style.is_struck]
         return SheetRow(layout.last_row, cells, layout.last_row in layout.hidden_rows, unstruck or NOTHING)
 
-    def _note(self, kind: AsideKind, text: str) -> None:
-        self.asides.append(Aside(kind, text, *self.place))
+    def _note(self, kind: NonCellKind, text: str) -> None:
+        self.asides.append(NonCellContent(kind, text, *self.place))
 
     def _note_hidden(self, cell: Any) -> None:
         """A value that its format does not show. A nought is hidden only to keep the sheet clean."""
         value = self._value(cell, excel_styles.Style())
         if value not in ("", "0"):
-            self._note(AsideKind.HIDDEN, value if isinstance(value, str) else value.text)
+            self._note(NonCellKind.HIDDEN, value if isinstance(value, str) else value.text)
 
     def _value(self, cell: Any, style: excel_styles.Style) -> str | _Rich:
         """The formula, as a text, where no value was kept with it."""
@@ -154,7 +162,7 @@ class _Reader:
         if _FORMULA in parts:
             is_computed = bool(typed) or _INLINE in parts or (kind == "str" and _VALUE in parts)
             if formula := self._formula(parts[_FORMULA], cell.get("r"), is_wanted=not is_computed):
-                self._note(AsideKind.FORMULA, formula)
+                self._note(NonCellKind.FORMULA, formula)
                 return formula
         if _INLINE in parts:
             value = self._string(parts[_INLINE])
@@ -162,7 +170,7 @@ class _Reader:
             return ""
         elif kind in ("n", "d", "b"):
             if number_formats.is_unread(style.number_format):
-                self._note(AsideKind.FORMAT, style.number_format)
+                self._note(NonCellKind.FORMAT, style.number_format)
             return self._number(typed, kind, style)
         else:
             value = self.strings[int(typed)] if kind == "s" else _unescaped(typed)
@@ -209,7 +217,7 @@ class _Reader:
                     levels[len(runs)] = level
                 runs.append((text, excel_styles.is_struck(inner[_FONT]) if _FONT in inner else None))
         if levels:
-            texts, unread = raised.rendered([(run, levels.get(at, "")) for at, (run, _) in enumerate(runs)])
+            texts, unread = superscripts.rendered([(run, levels.get(at, "")) for at, (run, _) in enumerate(runs)])
             runs = [(run, own) for run, (_, own) in zip(texts, runs, strict=True)]
         text = _unescaped("".join([run for run, _ in runs]))
         self.budget.spend("characters", len(text))

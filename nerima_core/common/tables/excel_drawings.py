@@ -10,7 +10,7 @@ from openpyxl.utils import coordinate_to_tuple
 from nerima_core.common.tables import archives
 from nerima_core.common.tables.controls import UNREAD, Control
 from nerima_core.common.tables.excel_layout import MAIN, ON
-from nerima_core.common.tables.sheets import Aside, AsideKind
+from nerima_core.common.tables.sheets import NonCellContent, NonCellKind
 
 _XDR = "{http://schemas.openxmlformats.org/drawingml/2006/spreadsheetDrawing}"
 _A = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
@@ -20,16 +20,18 @@ _PIXELS = {"pt": 4 / 3, "px": 1, "in": 96, "cm": 37.8, "mm": 3.78}
 _HEIGHT, _WIDTH, _EDGE = 20, 64, 10  # pixels: of a usual box, of a usual column, and what a box may jut out
 
 
-def read(package: archives.Package, sheet: str, widths: Mapping[int, float]) -> tuple[list[Control], list[Aside]]:
+def read(
+    package: archives.Package, sheet: str, widths: Mapping[int, float]
+) -> tuple[list[Control], list[NonCellContent]]:
     """Of the sheet in that part; `widths` are those of its columns in pixels."""
     controls: list[Control] = []
-    asides: list[Aside] = []
+    asides: list[NonCellContent] = []
     parts = [(kind, part) for kind, part in package.related(sheet).values() if part in package.names]
     for kind, part in sorted(parts, reverse=True):  # the controls first, which a drawing repeats
         if kind == "vmlDrawing":
             found = list(_controls(package.text(part), widths))
             controls += [one for one in found if isinstance(one, Control)]
-            asides += [one for one in found if isinstance(one, Aside)]
+            asides += [one for one in found if isinstance(one, NonCellContent)]
         elif kind == "drawing":
             captions = {"".join(one.caption.split()) for one in controls}
             asides += [one for anchor in package.elements(part, *_ANCHORS) for one in _shapes(anchor, captions)]
@@ -37,11 +39,11 @@ def read(package: archives.Package, sheet: str, widths: Mapping[int, float]) -> 
             for note in package.elements(part, f"{MAIN}comment"):
                 row, column = coordinate_to_tuple(note.get("ref").partition(":")[0])
                 texts = (one.text or "" for one in note.iter(f"{MAIN}t") if one.getparent().tag != f"{MAIN}rPh")
-                asides.append(Aside(AsideKind.NOTE, "".join(texts), row, column - 1))
+                asides.append(NonCellContent(NonCellKind.NOTE, "".join(texts), row, column - 1))
     return controls, asides
 
 
-def _controls(vml: str, widths: Mapping[int, float]) -> Iterator[Control | Aside]:
+def _controls(vml: str, widths: Mapping[int, float]) -> Iterator[Control | NonCellContent]:
     """By patterns, because Excel's VML is not well-formed XML."""
     for shape in re.split(r"<(?:\w+:)?shape\s", vml)[1:]:
         kind, anchor = re.search(r"ObjectType=.(\w+)", shape), re.findall(r"\d{1,7}", _inner(shape, "Anchor"))
@@ -61,9 +63,9 @@ def _controls(vml: str, widths: Mapping[int, float]) -> Iterator[Control | Aside
             is_ticked = _inner(shape, "Checked") == "1"
             yield Control(row + 1, left, is_ticked, caption, x, y * (row == top), at and (at[0], at[1] - 1))
         elif kind[1] in _UNREAD:
-            yield Aside(AsideKind.PICTURE, UNREAD, row + 1, left)
+            yield NonCellContent(NonCellKind.PICTURE, UNREAD, row + 1, left)
         elif kind[1] == "Label":
-            yield Aside(AsideKind.TEXT_BOX, caption, row + 1, left)
+            yield NonCellContent(NonCellKind.TEXT_BOX, caption, row + 1, left)
 
 
 def _inner(shape: str, tag: str) -> str:
@@ -71,12 +73,12 @@ def _inner(shape: str, tag: str) -> str:
     return shape[start.end() :].partition(f"</{start[1]}{tag}")[0].strip() if start else ""
 
 
-def _shapes(anchor: Any, captions: set[str]) -> Iterator[Aside]:
+def _shapes(anchor: Any, captions: set[str]) -> Iterator[NonCellContent]:
     row, column = (int(anchor.findtext(f"{_XDR}from/{_XDR}{name}") or 0) for name in ("row", "col"))
     is_control = anchor.getparent().tag.endswith("}Choice")
     for shape in anchor.iter(f"{_XDR}sp", f"{_XDR}pic"):
         text = "\n".join("".join(run.text or "" for run in line.iter(f"{_A}t")) for line in shape.iter(f"{_A}p"))
         is_hidden = any(one.get("hidden") in ON for one in shape.iter(f"{_XDR}cNvPr"))
         if not is_hidden and not (is_control and "".join(text.split()) in captions):
-            kind = AsideKind.TEXT_BOX if text.strip() else AsideKind.PICTURE
-            yield Aside(kind, text.strip() or "（図）", row + 1, column)
+            kind = NonCellKind.TEXT_BOX if text.strip() else NonCellKind.PICTURE
+            yield NonCellContent(kind, text.strip() or "（図）", row + 1, column)

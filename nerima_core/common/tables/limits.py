@@ -1,6 +1,6 @@
 """取込みの限度: how large a table may be; the one place that says so. No table of a ward comes near."""
 
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.datatypes import TableError
 
 MEGABYTE = 1024 * 1024
 MAX_BYTES = 20 * MEGABYTE

@@ -10,12 +10,12 @@ import xlrd
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH
 from xlrd.compdoc import CompDoc, CompDocError
 
-from nerima_core.common.tables import archives, limits, number_formats, old_excel_drawings, raised, symbols
+from nerima_core.common.tables import archives, limits, number_formats, old_excel_drawings, superscripts, symbols
 from nerima_core.common.tables.budget import Budget, metered
 from nerima_core.common.tables.controls import with_controls
-from nerima_core.common.tables.guards import unguard
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.common.tables.sheets import NOTHING, Aside, AsideKind, Book, Merge, SheetBuilder, SheetRow
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.formula_escaping import unguard
+from nerima_core.common.tables.sheets import NOTHING, Book, Merge, NonCellContent, NonCellKind, SheetBuilder, SheetRow
 
 _BROKEN = (
     "古いExcelの形式（.xls）として開けません。パスワードを外し、「Excelブック（.xlsx）」として保存し直してください。"
@@ -35,7 +35,7 @@ _UNREADABLE = (
 # In nodes: a record, and a row up to the last that is formatted, which xlrd builds with all its blanks.
 _RECORD_COST, _ROW_COST, _BLANKS_A_NODE = 2, 10, 4
 _SHORT_SECTORS = 10_000
-_LEVELS = {1: raised.UP, 2: raised.DOWN}
+_LEVELS = {1: superscripts.UP, 2: superscripts.DOWN}
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
@@ -55,7 +55,10 @@ def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
             spend("ranges", len(sheet.merged_cells))
             merges = [Merge(top + 1, left, bottom, right - 1) for top, bottom, left, right in sheet.merged_cells]
             controls, asides = old_excel_drawings.read(stream, drawn[index], builder.budget) if drawn else ([], [])
-            asides += [Aside(AsideKind.NOTE, one.text, one.rowx + 1, one.colx) for one in sheet.cell_note_map.values()]
+            asides += [
+                NonCellContent(NonCellKind.NOTE, one.text, one.rowx + 1, one.colx)
+                for one in sheet.cell_note_map.values()
+            ]
             builder.add(
                 sheet.name,
                 _rows(book, sheet, builder.budget, asides),
@@ -86,7 +89,7 @@ def _records(content: bytes) -> bytes:
     raise TableError(_BROKEN)
 
 
-def _rows(book: Any, sheet: Any, budget: Budget, asides: list[Aside]) -> Iterator[SheetRow]:
+def _rows(book: Any, sheet: Any, budget: Budget, asides: list[NonCellContent]) -> Iterator[SheetRow]:
     runs = sheet.rich_text_runlist_map
     for index in range(sheet.nrows):
         width = len(bytes(sheet.row_types(index)).rstrip(bytes([xlrd.XL_CELL_EMPTY, xlrd.XL_CELL_BLANK])))
@@ -102,12 +105,12 @@ def _rows(book: Any, sheet: Any, budget: Budget, asides: list[Aside]) -> Iterato
                 if left != texts[at]:
                     unstruck[at] = left
                 if not texts[at] and cell.value:
-                    asides.append(Aside(AsideKind.HIDDEN, str(cell.value).removesuffix(".0"), index + 1, at))
+                    asides.append(NonCellContent(NonCellKind.HIDDEN, str(cell.value).removesuffix(".0"), index + 1, at))
         info = sheet.rowinfo_map.get(index)
         yield SheetRow(index + 1, texts, bool(info and info.hidden), unstruck or NOTHING)
 
 
-def _texts(book: Any, cell: Any, runs: list[tuple[int, int]]) -> tuple[str, str, Aside]:
+def _texts(book: Any, cell: Any, runs: list[tuple[int, int]]) -> tuple[str, str, NonCellContent]:
     """As it is shown, without what is struck through, and what is unread. `runs`: (start, font), after the cell's."""
     style = book.xf_list[cell.xf_index]
     code = book.format_map[style.format_key].format_str or number_formats.BUILT_IN.get(style.format_key, "General")
@@ -116,10 +119,10 @@ def _texts(book: Any, cell: Any, runs: list[tuple[int, int]]) -> tuple[str, str,
         ends = [*(start for start, _ in runs[1:]), None]
         parts = [(cell.value[start:end], book.font_list[font]) for (start, font), end in zip(runs, ends, strict=True)]
         levels = [(symbols.shown(text, font.name), _LEVELS.get(font.escapement, "")) for text, font in parts]
-        shown, unread = raised.rendered(levels)
+        shown, unread = superscripts.rendered(levels)
         kept = [one for one, (_, font) in zip(shown, parts, strict=True) if not font.struck_out]
         text, left = (number_formats.shown_text(unguard("".join(one)), code) for one in (shown, kept))
-        return text, left, Aside(AsideKind.RAISED, unread)
+        return text, left, NonCellContent(NonCellKind.RAISED, unread)
     if cell.ctype == xlrd.XL_CELL_BOOLEAN:
         text = number_formats.shown_text("TRUE" if cell.value else "FALSE", code)
     elif cell.ctype == xlrd.XL_CELL_ERROR:
@@ -127,4 +130,4 @@ def _texts(book: Any, cell: Any, runs: list[tuple[int, int]]) -> tuple[str, str,
     else:
         text = number_formats.shown_number(cell.value, code, MAC_EPOCH if book.datemode else WINDOWS_EPOCH)
     left = "" if book.font_list[style.font_index].struck_out else text
-    return text, left, Aside(AsideKind.FORMAT, code * number_formats.is_unread(code))
+    return text, left, NonCellContent(NonCellKind.FORMAT, code * number_formats.is_unread(code))

@@ -6,7 +6,7 @@ from struct import unpack_from
 
 from nerima_core.common.tables.budget import Budget
 from nerima_core.common.tables.controls import UNREAD, Control
-from nerima_core.common.tables.sheets import Aside, AsideKind
+from nerima_core.common.tables.sheets import NonCellContent, NonCellKind
 
 _BOF, _EOF, _SHEET, _GROUP, _DRAWING, _OBJECT, _TEXT, _MORE = 0x809, 0x0A, 0x85, 0xEB, 0xEC, 0x5D, 0x1B6, 0x3C
 _ANCHOR = b"\x10\xf0\x12\x00\x00\x00"  # the type and length of an OfficeArtClientAnchorSheet
@@ -30,7 +30,7 @@ def starts(stream: bytes, budget: Budget) -> list[int]:
     return sheets if any(code == _GROUP for code, _ in found) else []
 
 
-def read(stream: bytes, start: int, budget: Budget) -> tuple[list[Control], list[Aside]]:
+def read(stream: bytes, start: int, budget: Budget) -> tuple[list[Control], list[NonCellContent]]:
     """Of the sheet that begins there."""
     controls, asides = [], []
     for one in _objects(stream, start, budget):
@@ -41,9 +41,11 @@ def read(stream: bytes, start: int, budget: Budget) -> tuple[list[Control], list
         if one.kind in _BOXES:
             controls.append(Control(row + 1, left, one.is_ticked, one.text, x, (row == top) * y * _ROW_PIXELS / _DOWN))
         elif one.kind in _SHAPES and one.text.strip():
-            asides.append(Aside(AsideKind.TEXT_BOX, one.text, top + 1, left))
+            asides.append(NonCellContent(NonCellKind.TEXT_BOX, one.text, top + 1, left))
         elif one.kind in (*_SHAPES, *_LISTS):
-            asides.append(Aside(AsideKind.PICTURE, UNREAD if one.kind in _LISTS else "（図）", row + 1, left))
+            asides.append(
+                NonCellContent(NonCellKind.PICTURE, UNREAD if one.kind in _LISTS else "（図）", row + 1, left)
+            )
     return controls, asides
 
 

@@ -7,12 +7,12 @@ from functools import partial
 from itertools import groupby
 from typing import Any
 
-from nerima_core.common.tables import archives, limits, number_formats, raised, symbols
+from nerima_core.common.tables import archives, limits, number_formats, superscripts, symbols
 from nerima_core.common.tables.budget import Budget
 from nerima_core.common.tables.controls import UNREAD, Control, with_controls
-from nerima_core.common.tables.guards import unguard
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.common.tables.sheets import NOTHING, Aside, AsideKind, Book, Merge, SheetBuilder, SheetRow
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.formula_escaping import unguard
+from nerima_core.common.tables.sheets import NOTHING, Book, Merge, NonCellContent, NonCellKind, SheetBuilder, SheetRow
 
 OFFICE, STYLE, TABLE, TEXT, FORM, DRAW = (
     f"{{urn:oasis:names:tc:opendocument:xmlns:{name}:1.0}}"
@@ -70,7 +70,7 @@ class _Reader:
 
     def _add(self, table: Any, elements: Iterable[Any]) -> None:
         merges: list[Merge] = []
-        self.asides: list[Aside] = []
+        self.asides: list[NonCellContent] = []
         self.controls: list[Control] = []
         self.boxes: dict[str, tuple[bool, str]] = {}
         self.hidden_columns: set[int] = set()
@@ -95,7 +95,9 @@ class _Reader:
             if symbols.is_symbol_font(font := properties.get(f"{STYLE}font-name", "")):
                 self.fonts[style.get(f"{STYLE}name")] = font
             if (lift := properties.get(f"{STYLE}text-position", "0"))[:1] != "0":
-                self.levels[style.get(f"{STYLE}name")] = raised.DOWN if lift.startswith(("sub", "-")) else raised.UP
+                self.levels[style.get(f"{STYLE}name")] = (
+                    superscripts.DOWN if lift.startswith(("sub", "-")) else superscripts.UP
+                )
 
     def _only_rows(self, elements: Iterable[Any]) -> Iterator[Any]:
         """Takes note of the others, which stand before the rows."""
@@ -124,11 +126,13 @@ class _Reader:
                 if box and column is not None:
                     self.controls.append(Control(row, column, *box, _pixels(one.get(_X)), _pixels(one.get(_Y))))
                 else:
-                    self.asides.append(Aside(AsideKind.PICTURE, "□■"[box[0]] + box[1] if box else UNREAD, row, column))
+                    self.asides.append(
+                        NonCellContent(NonCellKind.PICTURE, "□■"[box[0]] + box[1] if box else UNREAD, row, column)
+                    )
             elif one.tag == f"{OFFICE}annotation" or one.tag.startswith(DRAW):
                 text = "\n".join("".join(line.itertext()) for line in one.iter(f"{TEXT}p")).strip()
-                kind = AsideKind.NOTE if one.tag.startswith(OFFICE) else AsideKind.TEXT_BOX
-                self.asides.append(Aside(kind if text else AsideKind.PICTURE, text or "（図）", row, column))
+                kind = NonCellKind.NOTE if one.tag.startswith(OFFICE) else NonCellKind.TEXT_BOX
+                self.asides.append(NonCellContent(kind if text else NonCellKind.PICTURE, text or "（図）", row, column))
 
     def _rows(self, rows: Iterable[Any], merges: list[Merge]) -> Iterator[SheetRow]:
         number = 1
@@ -172,9 +176,9 @@ class _Reader:
         lines = [self._runs(paragraph, is_struck, font, []) for paragraph in cell if paragraph.tag == f"{TEXT}p"]
         limits.check_text(sum(len(run[0]) for line in lines for run in line))
         for line in lines if self.levels else ():
-            texts, unread = raised.rendered([(run, level) for run, _, level in line])
+            texts, unread = superscripts.rendered([(run, level) for run, _, level in line])
             line[:] = [(text, *run[1:]) for text, run in zip(texts, line, strict=True)]
-            self.asides += [Aside(AsideKind.RAISED, unread, row, column)] * bool(unread)
+            self.asides += [NonCellContent(NonCellKind.RAISED, unread, row, column)] * bool(unread)
         text = "\n".join("".join(run[0] for run in line) for line in lines)
         if day := cell.get(f"{OFFICE}date-value"):
             text = _date(text.strip(), datetime.fromisoformat(day))
@@ -182,7 +186,9 @@ class _Reader:
         if (number := cell.get(f"{OFFICE}value")) and number != text:
             text = number_formats.in_full(text, value := float(number))
             if re.search(r"[\d千万]", text) and abs(value) >= 10 ** min(len(re.findall(r"\d", text)), 300):
-                self.asides.append(Aside(AsideKind.FORMAT, text, row, column))  # it has more digits than are shown
+                self.asides.append(
+                    NonCellContent(NonCellKind.FORMAT, text, row, column)
+                )  # it has more digits than are shown
             return unguard(text), "" if is_struck else unguard(text)
         left = "\n".join("".join(run for run, struck, _ in line if not struck) for line in lines)
         return unguard(text), unguard(left)

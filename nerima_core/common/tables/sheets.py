@@ -31,8 +31,8 @@ class Covered(NamedTuple):
     text: str
 
 
-class AsideKind(StrEnum):
-    """What an `Aside` is; the value is its name on a page."""
+class NonCellKind(StrEnum):
+    """What an `NonCellContent` is; the value is its name on a page."""
 
     PARAGRAPH = "表の外の文"
     TEXT_BOX = "テキストボックス"
@@ -55,22 +55,22 @@ class AsideKind(StrEnum):
     @property
     def is_unread(self) -> bool:
         """Whether the text of its cell may be other than what a reader sees."""
-        return self in (AsideKind.RAISED, AsideKind.FIELD, AsideKind.FORMAT, AsideKind.FORMULA)
+        return self in (NonCellKind.RAISED, NonCellKind.FIELD, NonCellKind.FORMAT, NonCellKind.FORMULA)
 
     @property
     def is_shown(self) -> bool:
         """Whether a reader sees it as content, so that somebody must say what becomes of it."""
-        return self not in (AsideKind.HIDDEN, AsideKind.DELETED, AsideKind.RUBY)
+        return self not in (NonCellKind.HIDDEN, NonCellKind.DELETED, NonCellKind.RUBY)
 
 
-class Aside(NamedTuple):
+class NonCellContent(NamedTuple):
     """Content that is in no cell's text.
 
     `row` and `column` are of the cell that it lies on or was taken out of. Outside the grid `column` is None, and `row`
     is the row that it follows: 0 before the table.
     """
 
-    kind: AsideKind
+    kind: NonCellKind
     text: str
     row: int = 0
     column: int | None = None
@@ -120,7 +120,7 @@ class Sheet:
     rows: list[SheetRow]
     is_hidden: bool = False
     hidden_columns: frozenset[int] = frozenset()
-    asides: list[Aside] = field(default_factory=list)
+    asides: list[NonCellContent] = field(default_factory=list)
 
 
 @dataclass
@@ -153,7 +153,7 @@ class SheetBuilder:
         *,
         hidden: bool = False,
         hidden_columns: Iterable[int] = (),
-        asides: Iterable[Aside] = (),
+        asides: Iterable[NonCellContent] = (),
         complete: Callable[[list[SheetRow]], list[SheetRow]] | None = None,
     ) -> None:
         """The other arguments are read after `rows`, so one pass over a file may give all.

@@ -1,6 +1,6 @@
 """Characters of symbol fonts, which are stored as letters or private-use codes and shown as boxes and ticks."""
 
-from nerima_core.common.tables.characters import GETA
+from nerima_core.common.tables.cp932 import GETA
 
 _SIGNS = dict(zip(("empty", "full", "ticked", "tick", "cross", "ring", "disc", "dot"), "□■☑✓×○●・", strict=True))
 

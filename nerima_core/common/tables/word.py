@@ -5,8 +5,8 @@ from itertools import groupby
 
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.budget import Budget
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.common.tables.sheets import NOTHING, Aside, AsideKind, Book, Merge, SheetBuilder, SheetRow
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.sheets import NOTHING, Book, Merge, NonCellContent, NonCellKind, SheetBuilder, SheetRow
 from nerima_core.common.tables.word_styles import BULLET, W, is_on, properties
 from nerima_core.common.tables.word_text import Block, Paragraph, TableRow, paragraphs, read_blocks
 
@@ -18,7 +18,7 @@ _NODE_COST = 4  # against one of Excel
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
     """TableError when it is no .docx, too large, or has no table."""
     builder = SheetBuilder(budget)
-    asides: list[Aside] = []
+    asides: list[NonCellContent] = []
     for _, blocks in groupby(_with_boxed_tables(read_blocks(content, builder.budget, cost=_NODE_COST)), _Tables()):
         merges: list[Merge] = []
         rows = list(_rows(blocks, merges, asides, builder.budget))
@@ -50,7 +50,9 @@ def _with_boxed_tables(blocks: Iterable[Block]) -> Iterator[Block]:
         yield from (block, *rows)
 
 
-def _rows(blocks: Iterable[Block], merges: list[Merge], asides: list[Aside], budget: Budget) -> Iterator[SheetRow]:
+def _rows(
+    blocks: Iterable[Block], merges: list[Merge], asides: list[NonCellContent], budget: Budget
+) -> Iterator[SheetRow]:
     above: dict[int, int] = {}  # position → which of `merges` covers it in the row above
     number = 0
     for block in blocks:
@@ -60,11 +62,11 @@ def _rows(blocks: Iterable[Block], merges: list[Merge], asides: list[Aside], bud
             above = _merge(block, number, above, merges, budget)
             continue
         if isinstance(block, Paragraph) and block.text.strip():
-            asides.append(Aside(AsideKind.PARAGRAPH, _texts([block])[0], number))
+            asides.append(NonCellContent(NonCellKind.PARAGRAPH, _texts([block])[0], number))
         asides += [one._replace(row=number) for one in _asides([block])]
 
 
-def _row(row: TableRow, number: int, asides: list[Aside]) -> SheetRow:
+def _row(row: TableRow, number: int, asides: list[NonCellContent]) -> SheetRow:
     cells = [""] * min(row.before, limits.MAX_COLUMNS)
     unstruck: dict[int, str] = {}
     for cell in row.cells:
@@ -110,13 +112,13 @@ def _texts(blocks: list[Block]) -> tuple[str, str]:
     return text, "\n".join(one.unstruck and number + one.unstruck for number, one in lines).strip()
 
 
-def _asides(blocks: Iterable[Block]) -> Iterator[Aside]:
+def _asides(blocks: Iterable[Block]) -> Iterator[NonCellContent]:
     for block in blocks:
-        if isinstance(block, Aside):
+        if isinstance(block, NonCellContent):
             yield block
         elif isinstance(block, TableRow):
             yield from _asides(inner for cell in block.cells for inner in cell.blocks)
         else:
             yield from block.asides
             for box in block.boxes:
-                yield from (Aside(AsideKind.TEXT_BOX, _texts(box)[0]), *_asides(box))
+                yield from (NonCellContent(NonCellKind.TEXT_BOX, _texts(box)[0]), *_asides(box))

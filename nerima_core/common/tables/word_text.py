@@ -6,11 +6,11 @@ from dataclasses import dataclass, field
 from itertools import count
 from typing import Any, NamedTuple
 
-from nerima_core.common.tables import archives, raised, symbols, word_fields
+from nerima_core.common.tables import archives, superscripts, symbols, word_fields
 from nerima_core.common.tables.budget import Budget
-from nerima_core.common.tables.characters import GETA
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.common.tables.sheets import Aside, AsideKind
+from nerima_core.common.tables.cp932 import GETA
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.sheets import NonCellContent, NonCellKind
 from nerima_core.common.tables.word_styles import Styles, W, is_on, properties
 
 BROKEN = "Wordファイルとして開けません。Wordで開いて保存し直してください。"
@@ -19,12 +19,12 @@ _CHARACTERS = {f"{W}tab": "\t", f"{W}ptab": "\t", f"{W}br": "\n", f"{W}cr": "\n"
 _FALLBACK = "{http://schemas.openxmlformats.org/markup-compatibility/2006}Fallback"  # a second copy, for old readers
 _SKIPPED = {_FALLBACK, *(W + tag for tag in ("pPr", "rPr", "sdtPr", "moveFrom"))}
 _TEXTS = {f"{W}t", "{http://schemas.openxmlformats.org/officeDocument/2006/math}t"}
-_OMITTED = {f"{W}del": AsideKind.DELETED, f"{W}rt": AsideKind.RUBY}
+_OMITTED = {f"{W}del": NonCellKind.DELETED, f"{W}rt": NonCellKind.RUBY}
 _DRAWINGS = {f"{W}drawing", f"{W}pict", f"{W}object"}
 _W14 = "{http://schemas.microsoft.com/office/word/2010/wordml}"
-_NOTES = {"footnote": AsideKind.FOOTNOTE, "endnote": AsideKind.ENDNOTE, "comment": AsideKind.NOTE}
+_NOTES = {"footnote": NonCellKind.FOOTNOTE, "endnote": NonCellKind.ENDNOTE, "comment": NonCellKind.NOTE}
 _REFERENCES = {f"{W}{name}Reference": name for name in _NOTES}
-_MARGINS = {"header": AsideKind.HEADER, "footer": AsideKind.FOOTER}
+_MARGINS = {"header": NonCellKind.HEADER, "footer": NonCellKind.FOOTER}
 _GOES_ON = ("", "continue")
 _RAISED_BY = 6  # half points of a run's position, from which it is off the line
 
@@ -44,7 +44,7 @@ class Paragraph:
     unstruck: str = ""
     struck: str = ""
     number: str = ""
-    asides: list[Aside] = field(default_factory=list)
+    asides: list[NonCellContent] = field(default_factory=list)
     boxes: list[list[Block]] = field(default_factory=list)
 
 
@@ -67,7 +67,7 @@ class TableRow(NamedTuple):
 
 
 # An Aside by itself: a header, a footer, a deleted row, an embedded document, a note that nothing refers to.
-Block = Paragraph | TableRow | Aside
+Block = Paragraph | TableRow | NonCellContent
 
 
 def read_blocks(content: bytes, budget: Budget, *, cost: int = 1) -> Iterator[Block]:
@@ -115,18 +115,20 @@ class _Reader:
         self.styles = Styles(package, dict(package.related(main).values()))
         self.tables = count(1)
         self.notes = {
-            (name, one.get(f"{W}id")): Aside(kind, "\n".join(map(_words, one.iter(_P))).strip())
+            (name, one.get(f"{W}id")): NonCellContent(kind, "\n".join(map(_words, one.iter(_P))).strip())
             for name, kind in _NOTES.items()
             if f"word/{name}s.xml" in package.names
             for one in package.elements(f"word/{name}s.xml", W + name)
         }
 
-    def around(self) -> Iterator[Aside]:
+    def around(self) -> Iterator[NonCellContent]:
         found = list(self.notes.values())
         for name in self.package.names:
             if part := re.fullmatch(r"word/(header|footer)\d*\.xml", name):
                 lines = paragraphs(self.blocks(self.package.elements(name, _P)))
-                found.append(Aside(_MARGINS[part[1]], "\n".join(filter(None, map(_with_boxes, lines))).strip()))
+                found.append(
+                    NonCellContent(_MARGINS[part[1]], "\n".join(filter(None, map(_with_boxes, lines))).strip())
+                )
         # More than a page number.
         return (one for one in dict.fromkeys(found) if re.search(r"[^\d\s\-－―/]", one.text))
 
@@ -137,9 +139,9 @@ class _Reader:
                 if (paragraph := self._paragraph(element)) is not None:
                     yield paragraph
             elif element.tag == _CHUNK:
-                yield Aside(AsideKind.PICTURE, "（埋め込まれた文書）")
+                yield NonCellContent(NonCellKind.PICTURE, "（埋め込まれた文書）")
             elif "del" in (own := properties(element, "trPr")):
-                yield Aside(AsideKind.DELETED, "　".join(map(_words, _outermost(element, _CELL))))
+                yield NonCellContent(NonCellKind.DELETED, "　".join(map(_words, _outermost(element, _CELL))))
             else:
                 if (parent := archives.ancestor(element, f"{W}tbl")) is not table:
                     table, number = parent, next(self.tables)
@@ -187,20 +189,22 @@ class _Line:
     def __init__(self, reader: _Reader, paragraph: Paragraph, style: dict[str, str]) -> None:
         self.reader, self.paragraph, self.style = reader, paragraph, style
         self.runs: list[tuple[str, str, bool]] = []  # the text, its level, whether it is struck through
-        self.omitted: dict[AsideKind, list[str]] = {}
+        self.omitted: dict[NonCellKind, list[str]] = {}
         self.fields: list[_Field] = []  # those that have begun
 
     def finish(self) -> None:
         found = self.paragraph
-        texts, unread = raised.rendered([(text, level) for text, level, _ in self.runs])
+        texts, unread = superscripts.rendered([(text, level) for text, level, _ in self.runs])
         found.text = found.unstruck = "".join(texts)
         if struck := {at for at, run in enumerate(self.runs) if run[2]}:
             found.struck = "".join(text for at, text in enumerate(texts) if at in struck)
             found.unstruck = "".join(text for at, text in enumerate(texts) if at not in struck)
         if unread:
-            self.omitted[AsideKind.RAISED] = [unread]
+            self.omitted[NonCellKind.RAISED] = [unread]
         if self.omitted:
-            found.asides += [Aside(kind, words) for kind, parts in self.omitted.items() if (words := "".join(parts))]
+            found.asides += [
+                NonCellContent(kind, words) for kind, parts in self.omitted.items() if (words := "".join(parts))
+            ]
 
     def read(self, parent: Any, font: dict[str, str]) -> None:
         for child in parent:
@@ -227,7 +231,7 @@ class _Line:
         own = properties(run, "rPr")
         font = self.style | self.reader.styles.of(own.get("rStyle")) | own if own else self.style
         if is_on(font, "vanish"):
-            self.omitted.setdefault(AsideKind.HIDDEN, []).append(_words(run))
+            self.omitted.setdefault(NonCellKind.HIDDEN, []).append(_words(run))
         else:
             self.read(run, font)
 
@@ -235,12 +239,12 @@ class _Line:
         if face and (signs := symbols.shown(text, face)) != text:
             text = signs
             if GETA in signs:
-                self.omitted[AsideKind.SYMBOL] = [GETA]
+                self.omitted[NonCellKind.SYMBOL] = [GETA]
         if not font:
             self.runs.append((text, "", False))
             return
         is_lifted = (lift := font.get("position", "")).isdecimal() and int(lift) >= _RAISED_BY
-        level = raised.UP if is_lifted else font.get("vertAlign", "")
+        level = superscripts.UP if is_lifted else font.get("vertAlign", "")
         self.runs.append((text, level, is_on(font, "strike") or is_on(font, "dstrike")))
 
     def _field(self, ended: _Field) -> str:
@@ -248,7 +252,7 @@ class _Line:
         result = None if ended.result is None else "".join(run[0] for run in self.runs[ended.result :])
         text, is_understood = word_fields.shown(ended.instruction, result)
         if not is_understood:
-            self.omitted.setdefault(AsideKind.FIELD, []).append(text or "（文字なし）")
+            self.omitted.setdefault(NonCellKind.FIELD, []).append(text or "（文字なし）")
         if text is not None and ended.result is not None:
             del self.runs[ended.result :]
         return text or ""
@@ -270,7 +274,7 @@ class _Line:
             sign, font = chr(int(element.get(f"{W}char", "F000"), 16) & 0xFFFF), element.get(f"{W}font", "")
             if symbols.is_symbol_font(font) or sign < "\ud800":
                 return sign
-            self.omitted[AsideKind.SYMBOL] = [GETA]
+            self.omitted[NonCellKind.SYMBOL] = [GETA]
             return GETA
         if tag == f"{W}sdt":
             return _control(element)
@@ -286,7 +290,7 @@ class _Line:
             boxes = [self.reader.within(box) for box in _outermost(element, f"{W}txbxContent")]
             self.paragraph.boxes += boxes
             if not any(_with_boxes(one) for box in boxes for one in paragraphs(box)):
-                self.omitted[AsideKind.PICTURE] = ["（図）"]
+                self.omitted[NonCellKind.PICTURE] = ["（図）"]
         else:
             return _CHARACTERS.get(tag)
         return ""

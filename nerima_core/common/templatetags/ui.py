@@ -12,7 +12,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
 from nerima_core.common import wareki
-from nerima_core.common.choosing import Choice
+from nerima_core.common.column_selection import Choice
 from nerima_core.common.countdown import Countdown
 
 register = template.Library()

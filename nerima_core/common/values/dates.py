@@ -45,7 +45,7 @@ _GOES_ON = re.compile(r"\D*(?:更新|継続|延長|まで)\D*")
 _OVERDUE = 60  # days by which a deadline that is being entered may have passed
 
 
-class Side(StrEnum):
+class DateDirection(StrEnum):
     """Where the day of a field lies, seen from today. Today is on every side."""
 
     PAST = "past"
@@ -65,12 +65,12 @@ class Around(NamedTuple):
     """What lends its year to a date that has none: the nearest fitting day to `day`, on `side` of it."""
 
     day: date
-    side: Side = Side.EITHER
+    side: DateDirection = DateDirection.EITHER
 
     @classmethod
     def fiscal_year(cls, year: int) -> Around:
         """Within that 年度."""
-        return cls(fiscal_year.first_day(year), Side.FUTURE)
+        return cls(fiscal_year.first_day(year), DateDirection.FUTURE)
 
 
 @lru_cache(maxsize=1024)  # a file says the same few days again and again
@@ -162,7 +162,7 @@ def date_of(text: str, around: Around | None = None) -> PartialDate:
         words = folded(text)
         if within := _IN_FISCAL_YEAR.fullmatch(words):
             year = wareki.parse(within[1]).start or date.min
-            return _nearest(within[2], Around(year, Side.FUTURE))
+            return _nearest(within[2], Around(year, DateDirection.FUTURE))
         # 4.6 may be a year and month as well; 4/6 and 12.24 are not.
         if (two := _MONTH_AND_DAY.match(words)) and int(two[1]) <= 12 and ("/" in two[0] or int(two[2]) > 12):
             words = _MONTH_AND_DAY.sub(r"\1月\2日\3", words, count=1)
@@ -177,14 +177,14 @@ def date_of(text: str, around: Around | None = None) -> PartialDate:
 def _nearest(words: str, around: Around) -> PartialDate:
     """A weekday is checked against the nearest day; it never picks another year."""
     day, side = around
-    day -= timedelta(days=_OVERDUE * (side == Side.DUE))
-    years = {Side.PAST: (0, -1), Side.EITHER: (-1, 1, 0)}.get(side, (0, 1))
+    day -= timedelta(days=_OVERDUE * (side == DateDirection.DUE))
+    years = {DateDirection.PAST: (0, -1), DateDirection.EITHER: (-1, 1, 0)}.get(side, (0, 1))
     plain, found = re.sub(rf"\({_WEEKDAY}\)", "", words), []
     for year in (day.year + step for step in years):
         with suppress(NoSuchDayError):
             one = wareki.parse(plain, after=date(year, 1, 1))
             ahead, behind = ((one.start or day) - day).days, (day - (one.end or one.start or day)).days
-            if side == Side.EITHER or (ahead if side == Side.PAST else behind) <= 0:
+            if side == DateDirection.EITHER or (ahead if side == DateDirection.PAST else behind) <= 0:
                 found.append((max(ahead, behind), year))
     return _written_out(wareki.parse(words, after=date(min(found)[1] if found else day.year + years[-1], 1, 1)))
 

@@ -24,12 +24,12 @@ _AROUND = " \u3000\t\n、,，・／/：:→"
 
 
 @dataclass
-class Box:
+class TickBox:
     """A box with its words, and the boxes in brackets behind it or indented under it."""
 
     is_ticked: bool
     words: str = ""
-    within: list[Box] = field(default_factory=list)
+    within: list[TickBox] = field(default_factory=list)
 
     @property
     def label(self) -> str:
@@ -91,14 +91,14 @@ def read_ticks(text: str) -> Read[list[str]] | None:
     """
     if not (text := marked(text)):
         return None
-    lead = Box(False)
+    lead = TickBox(False)
     levels, last, indented = [lead.within], lead, False
     for piece in _PIECE.findall(text):
         if piece in "■□":
-            levels[-1].append(last := Box(piece == "■"))
+            levels[-1].append(last := TickBox(piece == "■"))
         elif piece in "（(〔［[" and levels[-1] and len(levels) < 5:
             levels.append(levels[-1][-1].within)
-            last = Box(False)  # a caption within the brackets
+            last = TickBox(False)  # a caption within the brackets
         elif piece in "）)〕］]" and len(levels) > 1 + indented:
             levels.pop()
             last = levels[-1][-1]

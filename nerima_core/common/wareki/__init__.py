@@ -6,9 +6,9 @@ from nerima_core.common.wareki.eraless import readings_without_era
 from nerima_core.common.wareki.eras import FIRST_DAY, era_of
 from nerima_core.common.wareki.errors import DateTextError
 from nerima_core.common.wareki.formats import STYLES, format_date, month_day
+from nerima_core.common.wareki.parser import is_template, read, squeeze
 from nerima_core.common.wareki.partial import BLANK, PartialDate, Precision, blank
-from nerima_core.common.wareki.reading import is_template, read, squeeze
-from nerima_core.common.wareki.resolving import resolve
+from nerima_core.common.wareki.resolution import resolve
 
 __all__ = [
     "BLANK",

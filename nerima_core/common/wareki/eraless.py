@@ -4,9 +4,9 @@ from dataclasses import replace
 
 from nerima_core.common.wareki.eras import ERAS
 from nerima_core.common.wareki.errors import DateTextError
+from nerima_core.common.wareki.parser import is_template, read, squeeze
 from nerima_core.common.wareki.partial import PartialDate, Precision
-from nerima_core.common.wareki.reading import is_template, read, squeeze
-from nerima_core.common.wareki.resolving import resolve
+from nerima_core.common.wareki.resolution import resolve
 
 _ASKED = ERAS[:1:-1]  # 令和, 平成, 昭和: the older ones are never left out on paper
 

@@ -15,20 +15,20 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import strip_tags
 
-from nerima_core.common import failures
-from nerima_core.common.repeated_reads import read_once
+from nerima_core.common import error_isolation
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.bundles import pages_of, submitted_with
+from nerima_core.dispatches.approval_bundles import pages_of, submitted_with
 from nerima_core.dispatches.errors import NotApprover, OtherStage
 from nerima_core.dispatches.kinds import Options, PaperKind
 from nerima_core.dispatches.models import AUDIT, LAPSED, SUBMITTED, Approval, Dispatch, Mode, Status, approval_mode
-from nerima_core.dispatches.services.addressees import approver_or_successors, drafter_or_successors
-from nerima_core.dispatches.services.rows import describe, locked, noted, of_draft, save
+from nerima_core.dispatches.services.locks import describe, dispatch_for_draft, locked, noted, save
+from nerima_core.dispatches.services.notification_recipients import approver_or_successors, drafter_or_successors
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.facts import ChangedFact, FactsChanged, require_unchanged, snapshot, summary
-from nerima_core.history.unchanged import held_rows
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.fact_snapshots import ChangedFact, FactsChanged, require_unchanged, snapshot, summary
+from nerima_core.history.no_op_saves import held_rows
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
@@ -36,7 +36,7 @@ from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Assignment, Department, Role, User
 from nerima_core.organization.municipality import organ_name
 from nerima_core.organization.paper_approvals import LONG_AGO, day_fault
-from nerima_core.printing.prose.filling import letters
+from nerima_core.printing.prose.placeholders import alphanumerics
 
 CHANGED = "決裁を依頼した後に、書類の内容が変わりました。"
 LAPSE = "lapse_approval"
@@ -59,7 +59,7 @@ def bundle_digest(dispatch: Dispatch) -> str:
 
 
 @dataclass
-class Standing:
+class ApprovalState:
     """Where the approval of a draft stands, if it were issued with `options`."""
 
     kind: PaperKind
@@ -69,9 +69,9 @@ class Standing:
     options: Options
 
     @classmethod
-    def of(cls, kind: PaperKind, row: Any, options: Options | None = None) -> Standing:
+    def of(cls, kind: PaperKind, row: Any, options: Options | None = None) -> ApprovalState:
         """Without `options`, with those that were submitted."""
-        dispatch = of_draft(kind, row)
+        dispatch = dispatch_for_draft(kind, row)
         return cls(kind, row, dispatch, approval_mode(), dispatch.options if options is None else options)
 
     @cached_property
@@ -143,14 +143,14 @@ def submit_paper(kind: str, row: Any, *, on: date, actor: User, options: Options
             raise OtherStage(f"併せて決裁する「{paper}」を確認してください。{refusal}") from refusal
         if lead is None and dispatch.approval == Approval.REQUESTED:
             lead = dispatch
-    return of_draft(paper_kind, row)
+    return dispatch_for_draft(paper_kind, row)
 
 
 def _submit(
     paper_kind: PaperKind, row: Model, options: Options, lead: Dispatch | None, on: date, actor: User
 ) -> Dispatch:
     paper_kind.require_ready(row, options, on, actor)
-    standing = Standing.of(paper_kind, row, options)
+    standing = ApprovalState.of(paper_kind, row, options)
     require_unchanged(standing.changes)
     if standing.mode != Mode.IN_APPLICATION:
         raise OtherStage("このシステムで決裁する設定ではないため、決裁依頼は不要です。")
@@ -348,7 +348,7 @@ def withdraw_others(dispatch: Dispatch, row: Model, actor: Actor, action: str) -
 def kept(kind: str, row: Model, *, actor: Actor, action: str) -> Iterator[None]:
     """Wrap a write that only fills in a day which the approver saw left open; the approval outlasts it."""
     paper_kind = kinds.get(kind)
-    dispatch = of_draft(paper_kind, row)
+    dispatch = dispatch_for_draft(paper_kind, row)
     is_intact = dispatch.digest and dispatch.digest == digest_of(dispatch, paper_kind.page(row, dispatch.options))
     yield
     if is_intact:
@@ -362,7 +362,7 @@ def void(kind: str, row: Any, *, actor: Actor, action: str) -> None:
 
     Called after the edit's writes, it does nothing if they changed nothing.
     """
-    dispatch = of_draft(kinds.get(kind), row)
+    dispatch = dispatch_for_draft(kinds.get(kind), row)
     if dispatch.approval and row not in held_rows():
         _notify_of_lapse(dispatch, but=actor.pk)
         withdraw_others(dispatch, row, actor, action)
@@ -382,7 +382,7 @@ def _notify_of_lapse(dispatch: Dispatch, but: int | None = None) -> None:
 def lapse_if_changed(dispatch: Dispatch) -> None:
     """End an approval, or a request for one, that no longer holds, with notices. Nothing rests on it even before."""
     kind = kinds.of(dispatch)
-    standing = Standing.of(kind, kind.lock(dispatch.row))
+    standing = ApprovalState.of(kind, kind.lock(dispatch.row))
     if (dispatch := standing.dispatch).approval in SUBMITTED and standing.is_void:
         _notify_of_lapse(dispatch)
         _tell_drafter(dispatch, _LAPSED if dispatch.approval == Approval.APPROVED else _REQUEST_LAPSED)
@@ -391,7 +391,7 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
         save(dispatch, SYSTEM, LAPSE)
 
 
-@read_once
+@request_cached
 def present_stage(stage: str, dispatch: int | None) -> str:
     """`stage`, or LAPSED for an approval that `lapse_changed` has yet to end. It takes queries: not for lists."""
     rows = Dispatch.objects.submitted().select_related("key")
@@ -400,18 +400,18 @@ def present_stage(stage: str, dispatch: int | None) -> str:
 
 
 def is_void(dispatch: Dispatch) -> bool:
-    """`Standing.is_void` of a draft, read without a lock."""
-    return Standing.of(kinds.of(dispatch), kinds.of(dispatch).get(dispatch.row)).is_void
+    """`ApprovalState.is_void` of a draft, read without a lock."""
+    return ApprovalState.of(kinds.of(dispatch), kinds.of(dispatch).get(dispatch.row)).is_void
 
 
 def lapse_changed(now: datetime) -> None:
     """Each hour, for what no request has changed: a job, a command, or the passing of a day."""
-    failures.each(list(Dispatch.objects.submitted()), lapse_if_changed)
+    error_isolation.each(list(Dispatch.objects.submitted()), lapse_if_changed)
 
 
 def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:
     """For a service that has saved a new draft: store what it was made from. Submitting does so at the latest."""
-    dispatch = of_draft(kinds.get(kind), row)
+    dispatch = dispatch_for_draft(kinds.get(kind), row)
     describe(dispatch, row, dispatch.options)
     dispatch.made_from = snapshot(kinds.of(dispatch).facts(row), dispatch.key)
     save(dispatch, actor, action)
@@ -430,7 +430,7 @@ def refresh_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Dispatch:
         void(kind.code, row, actor=actor, action="refresh_dispatch")
         kind.take_facts(row, on, actor)
         note_facts(kind.code, kind.get(dispatch.row), actor=actor, action="refresh_dispatch")
-    return of_draft(kind, row)
+    return dispatch_for_draft(kind, row)
 
 
 def reset(dispatch: Dispatch, *, keeps_digest: bool = False) -> None:
@@ -477,9 +477,9 @@ def mark_recorded(
     elif fault := day_fault(day, row, on=on, is_confirmed=is_day_confirmed or is_expected, first=first):
         faults["approved_on"] = fault
     drafters = User.objects.filter(pk__in={actor.pk, *kind.drafters(row)} - {None}).values_list("name", flat=True)
-    if not letters(approver):
+    if not alphanumerics(approver):
         faults["approver"] = "決裁者の職名を入力してください。"
-    elif letters(approver) in map(letters, drafters):
+    elif alphanumerics(approver) in map(alphanumerics, drafters):
         faults["approver"] = _DRAFTER
     elif why := kind.why_not_approver(row, approver, on):
         faults["approver"] = why
@@ -504,7 +504,9 @@ def require_sent_after_approval(dispatch: Dispatch, row: Any, field: str) -> Non
 
 def require_citation(dispatch: Dispatch, page: str) -> None:
     """Raise DomainError for a correction whose text no longer names the paper that it replaces."""
-    if dispatch.replaces is not None and letters(dispatch.replaces.citation) not in letters(strip_tags(page)):
+    if dispatch.replaces is not None and alphanumerics(dispatch.replaces.citation) not in alphanumerics(
+        strip_tags(page)
+    ):
         raise DomainError(
             f"訂正の書類には、訂正する書類を示す「{dispatch.replaces.citation}」の記載が必要です。編集して記入してください。"
         )

@@ -10,14 +10,14 @@ from typing import Any
 from django.db import DEFAULT_DB_ALIAS, connection, transaction
 from django.db.migrations.recorder import MigrationRecorder
 
-from nerima_core.common import municipality, newer
+from nerima_core.common import municipality, schema_version
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import OUT, ApprovalPolicy, Dispatch, Status
-from nerima_core.dispatches.services import orphans
-from nerima_core.dispatches.services.rows import describe, of_draft
+from nerima_core.dispatches.services import orphaned_drafts
+from nerima_core.dispatches.services.locks import describe, dispatch_for_draft
 from nerima_core.history.casekeys import WardKeyMissing
 from nerima_core.history.keys import WrongKeys
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import User
 
 ACTION = "register_dispatch"
@@ -25,14 +25,14 @@ ACTION = "register_dispatch"
 
 def after_migrate(using: str, **kwargs: Any) -> None:
     """`post_migrate`. Today's models fit only a database that has all migrations."""
-    if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
+    if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     try:
         with transaction.atomic():
             ask_for_policy()
             register_issued()
             with municipality.holding(reads_on_demand=True):
-                orphans.drop_all()
+                orphaned_drafts.drop_all()
     except WrongKeys, WardKeyMissing:  # a restore is rehearsed without the municipality's keys
         sys.stderr.write("鍵が合わないため、発出簿は更新していません。鍵を設定して migrate を実行してください。\n")
 
@@ -52,7 +52,7 @@ def register_issued() -> None:
         for kind in kinds.every():
             listed = Dispatch.objects.filter(kind=kind.code, status__in=OUT).values("row")
             for row in kind.issued_rows().exclude(pk__in=listed).order_by("pk") if kind.ways else ():
-                dispatch = of_draft(kind, row)
+                dispatch = dispatch_for_draft(kind, row)
                 describe(dispatch, row, {})
                 if dispatch.key is not None and dispatch.key.erased_at is not None:
                     dispatch.private_number = ""

@@ -10,10 +10,10 @@ from django.utils.html import format_html_join
 from django.utils.safestring import SafeString
 
 from nerima_core.common.templatetags.ui import chip, note
-from nerima_core.dispatches import kinds, omissions
+from nerima_core.dispatches import kinds, layout_omissions
 from nerima_core.dispatches.models import LAPSED, OFFICE, UNDELIVERED, Approval, Dispatch, Mode, Status, approval_mode
 from nerima_core.dispatches.register import with_same_number
-from nerima_core.dispatches.services.approvals import Standing, present_stage
+from nerima_core.dispatches.services.approvals import ApprovalState, present_stage
 from nerima_core.dispatches.steps import awaits_request
 from nerima_core.organization import rules
 from nerima_core.printing import glyphs
@@ -59,7 +59,7 @@ def dispatch_panel(context: Any, code: str, row: Any) -> dict[str, Any]:
     rows = Dispatch.objects.of(code, kind.key_of(row)).exclude(status=Status.DROPPED).select_related("key")
     newest = list(rows[:2])
     draft = next((one for one in newest if one.status == Status.DRAFT), None)
-    standing = Standing(kind, row, draft, Mode.NONE, draft.options) if draft else None
+    standing = ApprovalState(kind, row, draft, Mode.NONE, draft.options) if draft else None
     shown: list[Any] = [one for one in newest if one.approval or one.replaces_id or one.status != Status.DRAFT]
     shown = shown if shown and shown[0].status == Status.DRAFT else shown[:1]  # a notice holds until the next is issued
     for one in shown:
@@ -70,12 +70,12 @@ def dispatch_panel(context: Any, code: str, row: Any) -> dict[str, Any]:
         one.correction = one.corrections.exclude(status__in=(Status.DROPPED, Status.CANCELLED)).first()
     shown = [one for one in shown if "view_dispatch" in one.may]
     if standing is None and getattr(row, "status", "") == Status.DRAFT:
-        standing = Standing(kind, row, Dispatch(kind=code, row=kind.key_of(row)), Mode.NONE, {})
+        standing = ApprovalState(kind, row, Dispatch(kind=code, row=kind.key_of(row)), Mode.NONE, {})
     return {"dispatches": shown, "kind": kind, "user": user, **changed_facts(context, standing)}
 
 
 @register.inclusion_tag("web/_changed_facts.html", takes_context=True)
-def changed_facts(context: template.Context, standing: Standing | None) -> dict[str, object]:
+def changed_facts(context: template.Context, standing: ApprovalState | None) -> dict[str, object]:
     """`{% changed_facts standing %}`, outside any form: what has changed since the draft was made, and the button."""
     values: dict[str, object] = {"csrf_token": context.get("csrf_token"), "changes": [], "refresh_url": ""}
     if standing is not None and standing.changes:
@@ -101,7 +101,7 @@ def omitted_texts(
     """`{% omitted_texts "letter" letter %}` warns a draft's writer of what its edited layout leaves out."""
     kind = kinds.get(code)
     is_writer = rules.may(context["user"], kind.action)
-    return {"warnings": omissions.warnings_of(kind, row, options or {}) if is_writer else []}
+    return {"warnings": layout_omissions.warnings_of(kind, row, options or {}) if is_writer else []}
 
 
 @register.filter

@@ -11,7 +11,7 @@ from nerima_core.dispatches import kinds
 from nerima_core.dispatches.forms import ISSUING, LEFT, SendingForm
 from nerima_core.dispatches.models import LAPSED, Approval, Dispatch, Status
 from nerima_core.dispatches.numbers import NUMBER, number_field
-from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.dispatches.services.approvals import ApprovalState
 from nerima_core.organization import rules
 from nerima_core.web.forms import StepForm
 
@@ -33,7 +33,7 @@ def present_step(context: template.Context, code: str, row: Model, primary: bool
         "button_class": "btn-p" if primary else "",
     }
     if newest is None or newest.status == Status.DRAFT:
-        standing = Standing.of(kind, row)
+        standing = ApprovalState.of(kind, row)
         issue_url = kind.issue_url(standing.dispatch)
         step = _draft_step(standing) if rules.may_on(request.user, kind.action, row) else ""
         if kind.blank_number_note and step in ("submit", "issue") and not standing.is_approved:
@@ -55,13 +55,13 @@ def present_step(context: template.Context, code: str, row: Model, primary: bool
     return values
 
 
-def _number_form(standing: Standing) -> StepForm:
+def _number_form(standing: ApprovalState) -> StepForm:
     form = StepForm(auto_id=f"{standing.kind.code}-{standing.dispatch.row}-%s")
     form.fields[NUMBER] = number_field(standing.kind, standing.row, standing.options)
     return form
 
 
-def _draft_step(standing: Standing) -> str:
+def _draft_step(standing: ApprovalState) -> str:
     """Return "review" where only the page of issue can say or ask what is needed."""
     if standing.changes or standing.is_void or standing.may_record or standing.approval == Approval.RETURNED:
         return "review"

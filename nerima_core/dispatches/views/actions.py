@@ -14,20 +14,20 @@ from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
 from django.views.decorators.debug import sensitive_post_parameters
 
-from nerima_core.common.repeated_reads import shares_reads
+from nerima_core.common.request_cache import with_request_cache
 from nerima_core.common.views import return_url
-from nerima_core.dispatches import kinds, omissions
-from nerima_core.dispatches.bundles import pages_of, sheets_html, submitted_with
+from nerima_core.dispatches import kinds, layout_omissions
+from nerima_core.dispatches.approval_bundles import pages_of, sheets_html, submitted_with
 from nerima_core.dispatches.forms import CancelSentForm, DecisionForm, RecordApprovalForm, ReturnForm, SendingForm
 from nerima_core.dispatches.models import Approval, Dispatch, Status
 from nerima_core.dispatches.register import marks_of, with_same_number
-from nerima_core.dispatches.services import afterwards, approvals
+from nerima_core.dispatches.services import after_issue, approvals
 from nerima_core.history.errors import ReasonRequired
-from nerima_core.history.facts import summary
+from nerima_core.history.fact_snapshots import summary
 from nerima_core.organization import rules
-from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.paper_approvals import show_confirmation
+from nerima_core.web.service_views import ActionView, ServiceFormView
 
 DISPATCHES = Dispatch.objects.select_related("key", "requested_by", "replaces__key")
 
@@ -42,7 +42,7 @@ class DispatchFormView(ServiceFormView):
         return kinds.of(self.object).get(self.object.row)
 
 
-@method_decorator(shares_reads, name="get")
+@method_decorator(with_request_cache, name="get")
 class ApproveDispatchView(DispatchFormView):
     form_class = DecisionForm
     service = approvals.approve_dispatch
@@ -92,7 +92,7 @@ class ApproveDispatchView(DispatchFormView):
         )
         cautions: list[str] = []
         for member, row in drafts:
-            cautions += [*kind.cautions(row), *omissions.warnings_of(kind, row, member.options)]
+            cautions += [*kind.cautions(row), *layout_omissions.warnings_of(kind, row, member.options)]
         twins = (with_same_number(kind, row, member.options) for member, row in drafts)
         return {
             "fragment": sheets_html(pages),
@@ -149,7 +149,7 @@ class RecordApprovalView(DispatchFormView):
 
 class RecordSendingView(DispatchFormView):
     form_class = SendingForm
-    service = afterwards.record_sending
+    service = after_issue.record_sending
     heading = "送付の登録"
     submit_label = "送付を登録"
     success_message = "送付を登録しました。"
@@ -207,7 +207,7 @@ class RecordSendingView(DispatchFormView):
 
 class RevokeSendingView(DispatchFormView):
     form_class = ReasonForm
-    service = afterwards.revoke_sending
+    service = after_issue.revoke_sending
     heading = "送付の登録の取消し"
     submit_label = "未送付に戻す"
     explanation = "{object}　送付していない書類を、未送付に戻します。日付や方法の誤りは、「送付を修正」で訂正します。"
@@ -218,7 +218,7 @@ class RevokeSendingView(DispatchFormView):
 
 class RecordReturnView(DispatchFormView):
     form_class = ReturnForm
-    service = afterwards.record_return
+    service = after_issue.record_return
     heading = "返戻の登録"
     submit_label = "返戻を登録"
     explanation = "{object}　届かずに戻った書類を登録します。送付の記録は残り、改めて送付するまで未了として扱います。"
@@ -230,14 +230,14 @@ class RecordReturnView(DispatchFormView):
 
 class RevokeReturnView(DispatchFormView):
     form_class = ReasonForm
-    service = afterwards.revoke_return
+    service = after_issue.revoke_return
     heading = "返戻の登録の取消し"
     submit_label = "送付済みに戻す"
 
 
 class CancelDispatchView(DispatchFormView):
     form_class = ReasonForm
-    service = afterwards.cancel_dispatch
+    service = after_issue.cancel_dispatch
     heading = "発出した書類の取消し"
     submit_label = "取消し"
     is_destructive = True
@@ -255,7 +255,7 @@ class CancelDispatchView(DispatchFormView):
 
 class CorrectDispatchView(ActionView):
     queryset = DISPATCHES
-    service = afterwards.correct_dispatch
+    service = after_issue.correct_dispatch
     success_message = "訂正の書類の下書きを作成しました。誤りのある箇所を編集してください。"
     opens_result = True
 

@@ -13,35 +13,35 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 
-from nerima_core.common.views import go_to, return_url
-from nerima_core.dispatches import kinds, omissions
-from nerima_core.dispatches.bundles import sheets_html
+from nerima_core.common.views import htmx_redirect, return_url
+from nerima_core.dispatches import kinds, layout_omissions
+from nerima_core.dispatches.approval_bundles import sheets_html
 from nerima_core.dispatches.forms import ISSUING, LEFT, PRINT, approval_fields, left_fields, take_particulars
 from nerima_core.dispatches.kinds import Options
 from nerima_core.dispatches.models import SUBMITTED, Approval, Dispatch, Mode, approval_mode
 from nerima_core.dispatches.numbers import NUMBER, number_field
 from nerima_core.dispatches.previews import DatedPreview, dated_preview
 from nerima_core.dispatches.register import with_same_number
-from nerima_core.dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
-from nerima_core.dispatches.services.issues import NO_PARTICULARS
+from nerima_core.dispatches.services.approvals import ApprovalState, lapse_if_changed, submit_paper
+from nerima_core.dispatches.services.issuance import NO_PARTICULARS
 from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
 from nerima_core.dispatches.templatetags.dispatches import as_draft
 from nerima_core.printing import glyphs
 from nerima_core.web import page_versions
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.error_handling import errors_to_message
 from nerima_core.web.forms import StepForm
 from nerima_core.web.paper_approvals import show_confirmation
-from nerima_core.web.refusals import refusals_as_message
+from nerima_core.web.service_views import ServiceFormView
 
 _SUBMITTED = "{kind.approver_label}に決裁を依頼しました。決裁されると、お知らせが届きます。"
 
 
 def ask_approval(request: Any, kind: str, row: Any, options: Options | None = None) -> bool:
     """決裁依頼, whose result or refusal the next page shows; whether it was made."""
-    with refusals_as_message(request):
+    with errors_to_message(request):
         submit_paper(kind, row, options=options, on=timezone.localdate(), actor=request.user)
         messages.success(request, _SUBMITTED.format(kind=kinds.get(kind)))
-        omissions.warn_sender(request, kinds.get(kind), row, options or {})
+        layout_omissions.warn_sender(request, kinds.get(kind), row, options or {})
         return True
     return False
 
@@ -62,9 +62,9 @@ class IssueMixin(ServiceFormView):
     omits_day = False  # whether the service's `issued_on` was taken out of the form
 
     @cached_property
-    def standing(self) -> Standing:
+    def standing(self) -> ApprovalState:
         """With what was typed, once the form is valid."""
-        return Standing.of(kinds.get(self.paper_kind), self.object, self.typed_options)
+        return ApprovalState.of(kinds.get(self.paper_kind), self.object, self.typed_options)
 
     @cached_property
     def twin(self) -> Dispatch | None:
@@ -166,7 +166,7 @@ class IssueMixin(ServiceFormView):
     def prepare(self) -> None:
         """An approval lapses outside the service, whose refusal would roll the notifications back."""
         super().prepare()
-        standing = Standing.of(kinds.get(self.paper_kind), self.object) if self.request.method == "POST" else None
+        standing = ApprovalState.of(kinds.get(self.paper_kind), self.object) if self.request.method == "POST" else None
         if standing and standing.dispatch.approval == Approval.APPROVED and standing.is_void:
             lapse_if_changed(standing.dispatch)
 
@@ -174,7 +174,7 @@ class IssueMixin(ServiceFormView):
         if request.POST.get(SUBMIT) != AS_OFFERED or NUMBER in request.POST:
             return super().post(request, *args, **kwargs)
         is_asked = ask_approval(request, self.paper_kind, self.object, self._printed(self.get_initial()))
-        return go_to(request, (return_url(request) or self.get_back_url()) if is_asked else request.path)
+        return htmx_redirect(request, (return_url(request) or self.get_back_url()) if is_asked else request.path)
 
     def validate(self, form: Any) -> bool:
         if not form.is_valid():
@@ -207,7 +207,7 @@ class IssueMixin(ServiceFormView):
             url = super().finish(result)
             return return_url(self.request) or self._sending_url() or url
         messages.success(self.request, _SUBMITTED.format(kind=self.standing.kind))
-        omissions.warn_sender(self.request, self.standing.kind, self.object, self.standing.options)
+        layout_omissions.warn_sender(self.request, self.standing.kind, self.object, self.standing.options)
         return return_url(self.request) or self.get_back_url()
 
     def get_success_message(self, result: Any) -> str:

@@ -10,7 +10,7 @@ from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import HAS_LAPSED, OUT, Approval, Dispatch, Status
 from nerima_core.dispatches.register import marks_of, reused_numbers
 from nerima_core.dispatches.templatetags.dispatches import stage_chips
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.web.columns import DATE, Column
 from nerima_core.web.filters import ChipFilter, SearchFilter, SelectFilter, YearParameter
 from nerima_core.web.lists import ListView
@@ -47,7 +47,7 @@ class DispatchListView(ListView):
     ]
 
     def kind_choices(self) -> list[tuple[str, str]]:
-        return [(kind.code, kind.label) for kind in kinds.every() if kind.ways and modules.is_on(kind.action)]
+        return [(kind.code, kind.label) for kind in kinds.every() if kind.ways and features.is_on(kind.action)]
 
     def organ_choices(self) -> list[tuple[str, str]]:
         return list(self.get_queryset().order_by("organ").values_list("organ", "organ").distinct())

@@ -10,8 +10,8 @@ from django import forms
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.forms import ReturnForm
 from nerima_core.dispatches.models import Dispatch, Status
-from nerima_core.dispatches.services.afterwards import record_return
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.dispatches.services.after_issue import record_return
+from nerima_core.web.service_views import ServiceFormView
 
 
 class Posting(NamedTuple):

@@ -7,12 +7,12 @@ from datetime import date
 
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.budget import Budget
-from nerima_core.common.tables.reading import read_as_seen
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.reader import read_as_seen
 from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange.drafts import Draft
 from nerima_core.exchange.errors import ColumnsMissing, Unreadable
-from nerima_core.exchange.importing.books import Understood, understand
+from nerima_core.exchange.importing.workbook_reader import ParsedImport, understand
 from nerima_core.exchange.options import Options
 from nerima_core.exchange.registers import Register
 from nerima_core.exchange.resources import Checked, RegisterResource, Step, no_step
@@ -37,7 +37,7 @@ def read_all(files: Sequence[tuple[str, bytes]]) -> list[Book]:
     return books
 
 
-def interpret(register: Register, books: Sequence[Book], options: Options) -> Understood:
+def interpret(register: Register, books: Sequence[Book], options: Options) -> ParsedImport:
     """The entries of the files under the register's headings. Raises Unreadable."""
     if not any(sheet.rows for book in books for sheet in book.sheets):
         raise Unreadable("表にデータがありません。")
@@ -49,7 +49,7 @@ def interpret(register: Register, books: Sequence[Book], options: Options) -> Un
 
 def check(
     register: Register,
-    table: Book | Understood,
+    table: Book | ParsedImport,
     *,
     today: date,
     options: Options | None = None,
@@ -58,7 +58,7 @@ def check(
 ) -> tuple[RegisterResource, Checked]:
     """確認: the drafts of every row, and the resource that can write them. Raises a DomainError where none can be."""
     options = options or Options()
-    found = table if isinstance(table, Understood) else interpret(register, [table], options)
+    found = table if isinstance(table, ParsedImport) else interpret(register, [table], options)
     if found.refusals:
         raise Unreadable(found.refusals[0])
     resource = register.resource()

@@ -2,18 +2,18 @@
 
 from dataclasses import dataclass, field, replace
 
-from nerima_core.common.tables.shapes import column_letter
+from nerima_core.common.tables.datatypes import column_letter
 from nerima_core.common.tables.sheets import SheetRow
 from nerima_core.exchange.cells import Name
 from nerima_core.exchange.drafts import Remark
-from nerima_core.exchange.importing.headers import NO_HEADING, Parts, distinct, sources_of, stacked
-from nerima_core.exchange.importing.headings import Headings
-from nerima_core.exchange.importing.layouts import Area, Layout, filled, summary
-from nerima_core.exchange.importing.operations import Kind, Range
-from nerima_core.exchange.importing.proposals import SECOND_LINE
+from nerima_core.exchange.importing.cell_markings import Area, Layout, filled, summary
+from nerima_core.exchange.importing.column_mapping import Headings
+from nerima_core.exchange.importing.header_detection import NO_HEADING, Parts, distinct, sources_of, stacked
+from nerima_core.exchange.importing.operations import OperationKind, Range
+from nerima_core.exchange.importing.table_detection import SECOND_LINE
 from nerima_core.exchange.options import LeftOut, Options
 from nerima_core.exchange.questions import Question
-from nerima_core.exchange.rows import DITTO, Place, Record, Source
+from nerima_core.exchange.rows import DITTO, Record, RowLocation, SourceColumn
 
 STRAY = "「{text}」だけが記載された行です。前の行の続きか、除外するかを選択してください。"
 LOOSE = "「{text}」には見出しがありません。除外するか、見出しまたは前の行の続きに指定してください。"
@@ -28,7 +28,7 @@ class Block:
 
     layout: Layout
     header: str
-    sources: list[Source] = field(default_factory=list)
+    sources: list[SourceColumn] = field(default_factory=list)
     records: list[Record] = field(default_factory=list)
     bands: list[str] = field(default_factory=list)  # for each record, the title above it
 
@@ -38,9 +38,9 @@ class OpenCells:
     """A question about a range, and the operations that would answer it: for these cells, and for all like them."""
 
     question: Question
-    place: Place
+    place: RowLocation
     range: Range | None = None
-    kinds: tuple[Kind, ...] = ()
+    kinds: tuple[OperationKind, ...] = ()
     like: str = ""
 
 
@@ -53,11 +53,11 @@ class EntryReader:
         self.open: list[OpenCells] = []
         self.loose: list[OpenCells] = []  # of cells that are in no entry
         self.parts: Parts = {}
-        self.columns: dict[int, Source] = {}
+        self.columns: dict[int, SourceColumn] = {}
         self.header: list[SheetRow] = []  # the heading rows whose columns are not made yet
         self.width = 0  # of the header; negative where it is swapped
         self.record: Record | None = None
-        self.pieces: list[tuple[tuple[int, int], Source, str]] = []  # of `record`: the cell, its column, its text
+        self.pieces: list[tuple[tuple[int, int], SourceColumn, str]] = []  # of `record`: the cell, its column, its text
         self.above: dict[str, tuple[str, int]] = {}  # heading → the last text under it, and its row
 
     def read(self, area: Area) -> None:
@@ -65,7 +65,7 @@ class EntryReader:
         self.area, self.band = area, area.bands.get(0, "")
         self.first: int | None = None  # the area's first row with an entry
         masks = {row.number: mask for row in area.view if (mask := self._heads(row))}
-        self.carries = bool(area.layout.proposed[Kind.CARRY] or area.layout.applied[Kind.CARRY])
+        self.carries = bool(area.layout.proposed[OperationKind.CARRY] or area.layout.applied[OperationKind.CARRY])
         self.is_headless = not masks and len(area.layout.areas) == 1
         self.goes_on = area.is_turned and self._is_continued(area.rows[0])
         if not self.is_headless or area.is_turned or self.width < 0:
@@ -89,14 +89,14 @@ class EntryReader:
 
     def _is_continued(self, row: SheetRow) -> bool:
         """A swapped area goes on with the last entry where its very first cell is said to."""
-        return any(self.area.layout.mask(Kind.CONTINUE, row.number) >> at & 1 for at in filled(row)[:1])
+        return any(self.area.layout.mask(OperationKind.CONTINUE, row.number) >> at & 1 for at in filled(row)[:1])
 
     def _heads(self, row: SheetRow) -> int:
         """With the cells that a heading is merged over."""
-        mask = self.area.mask(Kind.HEADING, row.number)
+        mask = self.area.mask(OperationKind.HEADING, row.number)
         for at, cell in row.covered.items() if mask or self.area.is_turned else ():
-            mask |= (self.area.mask(Kind.HEADING, cell.merge.top) >> cell.merge.left & 1) << at
-        mask = mask and mask & ~self.area.mask(Kind.LEAVE, row.number)
+            mask |= (self.area.mask(OperationKind.HEADING, cell.merge.top) >> cell.merge.left & 1) << at
+        mask = mask and mask & ~self.area.mask(OperationKind.LEAVE, row.number)
         return mask if mask and any(mask >> at & 1 and row.shown(at).strip() for at in range(row.width)) else 0
 
     def _head(self, upper: Parts, row: SheetRow, heads: int) -> Parts:
@@ -126,7 +126,7 @@ class EntryReader:
         self.header = []
 
     def _take(self, row: SheetRow, cells: list[int], heads: int) -> None:
-        area, continued = self.area, self.area.mask(Kind.CONTINUE, row.number)
+        area, continued = self.area, self.area.mask(OperationKind.CONTINUE, row.number)
         if not (self.parts or self.columns or self.is_headless):
             self._leave_open(row, cells)
             return
@@ -147,7 +147,9 @@ class EntryReader:
         record = self.record if goes_on and self.record else self._begin(row)
         if goes_on and not area.is_form:
             what = (
-                f"{column_letter(row.number - 1)}列" if area.is_turned else f"{Place(area.layout.name, row.number)}行目"
+                f"{column_letter(row.number - 1)}列"
+                if area.is_turned
+                else f"{RowLocation(area.layout.name, row.number)}行目"
             )
             record.remarks.append(Remark("", f"{what}は、この行の続きとして読みました。"))
         self.first = row.number if self.first is None else self.first
@@ -165,7 +167,7 @@ class EntryReader:
         headed = [continued >> at & 1 for at in cells if at in self.parts]
         return all(headed) and (bool(headed) or self.area.is_form)
 
-    def _columns_of(self, row: SheetRow, cells: list[int], continued: int) -> dict[int, Source]:
+    def _columns_of(self, row: SheetRow, cells: list[int], continued: int) -> dict[int, SourceColumn]:
         """Beside no heading, a cell that continues belongs to the item above it in the sheet."""
         if all(at in self.columns for at in cells):
             return self.columns
@@ -178,7 +180,7 @@ class EntryReader:
             else:
                 letter = "" if area.is_turned else column_letter(at)
                 heading = NO_HEADING.format(letter=letter) if letter else f"（{area.rows[at].number}行目）"
-                self.columns[at] = Source((heading,), letter)
+                self.columns[at] = SourceColumn((heading,), letter)
                 self.blocks[-1].sources.append(self.columns[at])
                 self.headings.match(self.blocks[-1].sources)
         return self.columns | inherited if inherited else self.columns
@@ -196,8 +198,10 @@ class EntryReader:
             (top, left), (_, right) = area.cell(row.number, part[0]), area.cell(row.number, part[-1])
             words = LOOSE.format(text=summary(row, sum(1 << at for at in part))[:40])
             question = Question("", words, topic=f"loose {area.layout.name} {left} {right}")
-            kinds = (Kind.LEAVE, Kind.CONTINUE) if area.is_turned else (Kind.LEAVE,)
-            self.loose.append(OpenCells(question, Place(area.layout.name, top), Range(top, left, top, right), kinds))
+            kinds = (OperationKind.LEAVE, OperationKind.CONTINUE) if area.is_turned else (OperationKind.LEAVE,)
+            self.loose.append(
+                OpenCells(question, RowLocation(area.layout.name, top), Range(top, left, top, right), kinds)
+            )
 
     def _is_group(self, row: SheetRow, cells: list[int]) -> bool:
         """A row that only says what the next one takes from it."""
@@ -205,7 +209,7 @@ class EntryReader:
         below = (
             area.view[row.number :] if area.is_turned else area.layout.within(Range(row.number + 1, 0, row.number + 3))
         )
-        carried = area.mask(Kind.CARRY, below[0].number) if below else 0
+        carried = area.mask(OperationKind.CARRY, below[0].number) if below else 0
         return bool(carried) and all(carried >> at & 1 and not below[0].shown(at).strip() for at in cells)
 
     def _pass(self, raw: SheetRow) -> None:
@@ -226,10 +230,12 @@ class EntryReader:
         self._finish()
         area, name = self.area, self.area.layout.name
         if area.is_form and self.first is None:
-            heading = next((one for one in area.rows if area.layout.mask(Kind.HEADING, one.number)), area.rows[0])
-            place, cells = Place(name, heading.number), Range(area.rows[0].number, 0, area.rows[-1].number)
+            heading = next(
+                (one for one in area.rows if area.layout.mask(OperationKind.HEADING, one.number)), area.rows[0]
+            )
+            place, cells = RowLocation(name, heading.number), Range(area.rows[0].number, 0, area.rows[-1].number)
         else:
-            place = Place(name, row.number, area.rows[0].number if area.is_turned else 0)
+            place = RowLocation(name, row.number, area.rows[0].number if area.is_turned else 0)
             cells = area.range_of(row.number, row.number)
         self.record = Record(place, {}, extent=cells)
         self.blocks[-1].records.append(self.record)
@@ -237,7 +243,14 @@ class EntryReader:
         return self.record
 
     def _add(
-        self, record: Record, row: SheetRow, cells: list[int], columns: dict[int, Source], heads: int, *, is_first: bool
+        self,
+        record: Record,
+        row: SheetRow,
+        cells: list[int],
+        columns: dict[int, SourceColumn],
+        heads: int,
+        *,
+        is_first: bool,
     ) -> None:
         area = self.area
         said = set() if is_first or area.is_form else {(source.heading, text) for _, source, text in self.pieces}
@@ -263,17 +276,19 @@ class EntryReader:
             if is_first:
                 self._carry(record, row, columns)
 
-    def _unstruck(self, record: Record, row: SheetRow, at: int, source: Source) -> str:
+    def _unstruck(self, record: Record, row: SheetRow, at: int, source: SourceColumn) -> str:
         number, position = self.area.cell(row.number, at)
-        is_wanted = self.area.layout.undone[Kind.LEAVE].get(number, 0) >> position & 1 and not row.unstruck[at].strip()
+        is_wanted = (
+            self.area.layout.undone[OperationKind.LEAVE].get(number, 0) >> position & 1 and not row.unstruck[at].strip()
+        )
         if is_wanted or LeftOut.STRUCK in self.options.taken:
             return row.cells[at]
         words = f"取消線の部分を除いて読みました（元は「{row.cells[at][:60]}」）。"
         record.remarks.append(Remark(source.target or source.heading, words))
         return row.unstruck[at]
 
-    def _carry(self, record: Record, row: SheetRow, columns: dict[int, Source]) -> None:
-        mask = self.area.mask(Kind.CARRY, row.number)
+    def _carry(self, record: Record, row: SheetRow, columns: dict[int, SourceColumn]) -> None:
+        mask = self.area.mask(OperationKind.CARRY, row.number)
         said = {source.heading for _, source, _ in self.pieces}
         for at, source in columns.items() if mask else ():
             if mask >> at & 1 and source.heading not in said and source.heading in self.above:
@@ -291,7 +306,9 @@ class EntryReader:
             question = Question("", words, is_risky=True, topic=f"stray {area.layout.name} {like}")
             record.questions.append(question)
             self.open.append(
-                OpenCells(question, record.place, Range(*record.extent), (Kind.CONTINUE, Kind.LEAVE), like)
+                OpenCells(
+                    question, record.place, Range(*record.extent), (OperationKind.CONTINUE, OperationKind.LEAVE), like
+                )
             )
         elif area.layout.book.is_text and not goes_on and self._is_shifted(row):
             record.questions.append(Question("", SHIFTED.format(count=len(row.cells), width=self.width), is_risky=True))
@@ -299,7 +316,7 @@ class EntryReader:
             question = Question("", area.guesses[row.number])
             record.questions.append(question)
             cells = area.range_of(row.number, row.number)
-            self.open.append(OpenCells(question, record.place, cells, (Kind.LEAVE,) * goes_on))
+            self.open.append(OpenCells(question, record.place, cells, (OperationKind.LEAVE,) * goes_on))
 
     def _is_shifted(self, row: SheetRow) -> bool:
         """In a CSV, a stray comma or line break shifts every cell behind it."""
@@ -320,7 +337,7 @@ class EntryReader:
             elif not cells.get(heading):
                 cells[heading] = text
 
-    def _doubt_name(self, record: Record, source: Source, first: str, second: str) -> None:
+    def _doubt_name(self, record: Record, source: SourceColumn, first: str, second: str) -> None:
         """In a 単票 the cell beside a name may be anything."""
         is_name = source.target and isinstance(self.headings.columns[source.target].widget, Name)
         if self.area.is_form and is_name and not SECOND_LINE.match(second):

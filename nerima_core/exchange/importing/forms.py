@@ -7,18 +7,18 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.http import QueryDict
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.limits import MAX_TEXT
 from nerima_core.exchange.columns import Column
-from nerima_core.exchange.importing.open_cells import ACCEPT
-from nerima_core.exchange.importing.operations import Kind, Operation, Range
+from nerima_core.exchange.importing.operations import Operation, OperationKind, Range
+from nerima_core.exchange.importing.unresolved_cells import ACCEPT
 from nerima_core.exchange.rows import correction_words
 
 UNDO, TARGET, CHOICE, ALL, EACH, COLUMNS = "undo", "target", "choice", "all", "each", "columns"
 ANSWERED = "この確認事項は、既に回答済みか、内容が変わっています。現在の確認事項に回答してください。"
 
 
-class OperationForm(WardForm):
+class OperationForm(ProjectForm):
     """表の操作: `kind` is applied to a range, or undone there; 「undo」 undoes all."""
 
     range = forms.CharField(
@@ -27,7 +27,7 @@ class OperationForm(WardForm):
         required=False,
         widget=forms.TextInput(attrs={"placeholder": "A6:G6", "aria-describedby": "range-help", "data-range": ""}),
     )
-    kind = forms.ChoiceField(label="操作", choices=[*Kind.choices, (UNDO, "操作を解除")])
+    kind = forms.ChoiceField(label="操作", choices=[*OperationKind.choices, (UNDO, "操作を解除")])
     all_sheets = forms.BooleanField(label="すべてのシート", required=False)
     undoes = forms.BooleanField(label="解除", required=False)
 
@@ -45,7 +45,7 @@ class OperationForm(WardForm):
             raise ValidationError(str(error)) from error
         if (
             cells == Range()
-            and self.data.get("kind") in (Kind.HEADING, Kind.CARRY, Kind.CONTINUE)
+            and self.data.get("kind") in (OperationKind.HEADING, OperationKind.CARRY, OperationKind.CONTINUE)
             and not self.data.get("undoes")
         ):
             raise ValidationError("表のセルを選択するか、範囲を入力してください（例：6、A6:G6、B）。")
@@ -54,13 +54,17 @@ class OperationForm(WardForm):
     def arguments(self) -> dict[str, Any]:
         """A swap of one row or cell is one of the sheet."""
         data = self.cleaned_data
-        cells = Range() if data["kind"] == Kind.SWAP and data["range"].top == data["range"].bottom else data["range"]
+        cells = (
+            Range()
+            if data["kind"] == OperationKind.SWAP and data["range"].top == data["range"].bottom
+            else data["range"]
+        )
         kind, sheet = "" if data["kind"] == UNDO else data["kind"], "" if data["all_sheets"] else data["sheet"]
         operation = Operation(kind, cells, sheet, undoes=data["undoes"] or not kind)
         return {"operations": [operation.as_json()], "note": str(operation)}
 
 
-class TargetsForm(WardForm):
+class TargetsForm(ProjectForm):
     """取込先 of the columns that the page draws; an empty one stays undecided."""
 
     ASIDE = "-"
@@ -89,7 +93,7 @@ class TargetsForm(WardForm):
         return {"columns": columns, "note": "取込先の変更"}
 
 
-class AnswerForm(WardForm):
+class AnswerForm(ProjectForm):
     """回答 to one of `questions` (exchange.importing.open_cells), and so to all that are alike."""
 
     question = forms.CharField(label="確認事項", max_length=64)
@@ -120,7 +124,7 @@ class AnswerForm(WardForm):
             text = choice if answer == ALL else ""
             self.columns[asked["column"]].check_constant(text)
             self.added = {"constants": {asked["column"]: text}}
-        elif "heading" in asked and (answer == Kind.LEAVE or (answer == TARGET and choice in self.columns)):
+        elif "heading" in asked and (answer == OperationKind.LEAVE or (answer == TARGET and choice in self.columns)):
             self.added = {"columns": {asked["heading"]: choice if answer == TARGET else ""}}
         elif answer == CHOICE and choice in asked.get("choices", ()):
             self.added = {"values": {asked["column"]: {asked["value"]: choice}}}
@@ -134,7 +138,7 @@ class AnswerForm(WardForm):
         return self.added | {"note": "確認事項への回答"}
 
 
-class KeepColumnForm(WardForm):
+class KeepColumnForm(ProjectForm):
     """The answer that an unknown column becomes a custom field (独自項目)."""
 
     question = forms.ChoiceField(label="確認事項", error_messages={"invalid_choice": ANSWERED})
@@ -154,7 +158,7 @@ class KeepColumnForm(WardForm):
         return self.headings[self.cleaned_data["question"]]
 
 
-class SectionForm(WardForm):
+class SectionForm(ProjectForm):
     """The answer that an unknown 課 is added. `sections`: a question's key → the arguments of the service."""
 
     question = forms.ChoiceField(label="確認事項", error_messages={"invalid_choice": ANSWERED})
@@ -168,7 +172,7 @@ class SectionForm(WardForm):
         return self.sections[self.cleaned_data["question"]]
 
 
-class FillForm(WardForm):
+class FillForm(ProjectForm):
     """Values for empty cells, row by row. `cells`: a field's name → the place of its row, and its `column`."""
 
     def __init__(self, *args: Any, cells: Mapping[str, dict[str, Any]], **kwargs: Any) -> None:
@@ -183,7 +187,7 @@ class FillForm(WardForm):
         return {"corrections": corrections, "note": f"空欄の{len(corrections)}か所に入力"}
 
 
-class CorrectionForm(WardForm):
+class CorrectionForm(ProjectForm):
     """値の修正 of one cell of the row at `place`. Whether it can be read is for the next check to say."""
 
     text = forms.CharField(label="修正後の値", max_length=MAX_TEXT, required=False)

@@ -7,15 +7,15 @@ from typing import Any, NamedTuple, Self
 
 from django.db import models
 
+from nerima_core.common.tables.datatypes import column_letter
 from nerima_core.common.tables.limits import LAST_ROW, MAX_COLUMNS
-from nerima_core.common.tables.shapes import column_letter
 
 LAST_COLUMN = MAX_COLUMNS - 1
 NO_RANGE = "範囲は、A6:G6（セル）、6:8（行）、B（列）のように入力してください。"
 _CORNER = re.compile(r"([A-Z]{0,2})([0-9]{0,7})")
 
 
-class Kind(models.TextChoices):
+class OperationKind(models.TextChoices):
     """What is said of a range."""
 
     HEADING = "heading", "見出しにする"
@@ -84,9 +84,9 @@ def _position(letters: str) -> int:
 class Operation:
     """One step of the clerk's, or one proposal of the reader's.
 
-    kind    a `Kind`; an undo without one undoes all
+    kind    a `OperationKind`; an undo without one undoes all
     sheet   as `Place.sheet`; empty for every sheet
-    like    if any, it holds only for the rows that have one of these `layouts.likenesses`
+    like    if any, it holds only for the rows that have one of these `cell_markings.likenesses`
     """
 
     kind: str
@@ -108,5 +108,5 @@ class Operation:
 
     def __str__(self) -> str:
         where = "同じ形の行" if self.like else self.range.words
-        what = Kind(self.kind).label if self.kind else "すべての操作"
+        what = OperationKind(self.kind).label if self.kind else "すべての操作"
         return f"{f'「{self.sheet}」の' if self.sheet else ''}{where}：{what}{'（解除）' if self.undoes else ''}"

@@ -13,12 +13,12 @@ from itertools import pairwise
 
 from nerima_core.common.tables import archives
 from nerima_core.common.tables.budget import Budget
+from nerima_core.common.tables.datatypes import TableError, column_letter
 from nerima_core.common.tables.decoding import decode
-from nerima_core.common.tables.reading import read_as_seen
-from nerima_core.common.tables.shapes import TableError, column_letter
-from nerima_core.common.tables.sheets import AsideKind, Book, Sheet, SheetRow
-from nerima_core.exchange.importing.headers import FIRST_ROWS
-from nerima_core.exchange.importing.headings import Headings
+from nerima_core.common.tables.reader import read_as_seen
+from nerima_core.common.tables.sheets import Book, NonCellKind, Sheet, SheetRow
+from nerima_core.exchange.importing.column_mapping import Headings
+from nerima_core.exchange.importing.header_detection import FIRST_ROWS
 from nerima_core.exchange.registers import Register
 
 _WORD = (
@@ -132,7 +132,7 @@ def _filled_cells(sheet: Sheet) -> Iterator[tuple[int, dict[int, str]]]:
     """Yield each row's number and its texts by column, with those that a format or a tracked change hides."""
     hidden: dict[int, dict[int, str]] = {}
     for aside in sheet.asides:
-        if aside.column is not None and aside.kind in (AsideKind.HIDDEN, AsideKind.DELETED):
+        if aside.column is not None and aside.kind in (NonCellKind.HIDDEN, NonCellKind.DELETED):
             hidden.setdefault(aside.row, {})[aside.column] = aside.text
     for row in sheet.rows:
         cells = hidden.get(row.number, {}) | {column: text for column, text in enumerate(row.cells) if text.strip()}

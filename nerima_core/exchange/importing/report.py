@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from nerima_core.exchange.drafts import Draft, Remark
-from nerima_core.exchange.importing.books import OUTSIDE, Understood, is_open
-from nerima_core.exchange.importing.headings import ALIKE, SERIAL, SYNONYM, is_scaled, looks_sensitive
+from nerima_core.exchange.importing.column_mapping import ALIKE, SERIAL, SYNONYM, is_scaled, looks_sensitive
+from nerima_core.exchange.importing.workbook_reader import OUTSIDE, ParsedImport, is_open
 from nerima_core.exchange.options import LeftOut, Options
 from nerima_core.exchange.questions import Question
-from nerima_core.exchange.rows import Omitted, Source
+from nerima_core.exchange.rows import Omitted, SourceColumn
 
 LISTED = 300  # rows left out that a page lists
 ASKED = 100  # unknown values that a page asks about at once
@@ -18,7 +18,7 @@ REMEMBERED = "同じ見出しのファイルで保存した、列と値の対応
 SENSITIVE = "要配慮個人情報に関する列のようです。取り込まないと、その内容は台帳に残りません。"
 
 
-def notes(found: Understood, options: Options) -> list[Remark]:
+def notes(found: ParsedImport, options: Options) -> list[Remark]:
     """Everything but the rows that were left out, which are only counted here."""
     told = [Remark("", words) for words in (*found.warnings, *_swaps(found), *[REMEMBERED] * options.is_remembered)]
     told += [
@@ -37,13 +37,13 @@ def notes(found: Understood, options: Options) -> list[Remark]:
     return told
 
 
-def _swaps(found: Understood) -> Iterator[str]:
+def _swaps(found: ParsedImport) -> Iterator[str]:
     for layout in found.layouts:
         if not layout.why and any(area.is_turned and not area.is_form for area in layout.areas):
             yield f"{layout.name or layout.book.name}は、1列を1件として読みました。行番号は、左からの列の番号です。"
 
 
-def column_questions(found: Understood, options: Options) -> list[Question]:
+def column_questions(found: ParsedImport, options: Options) -> list[Question]:
     """About each column that has content and goes nowhere; the message is its note."""
     asked = [
         Question(heading, _left_aside(source))
@@ -56,7 +56,7 @@ def column_questions(found: Understood, options: Options) -> list[Question]:
     return [question for question in asked if not options.accepts(question)]
 
 
-def _left_aside(source: Source) -> str:
+def _left_aside(source: SourceColumn) -> str:
     words = f"列「{source.heading}」は{'連番のため、' if source.verdict == SERIAL else ''}取り込みません。"
     if source.suggestion:
         words += f"「{source.suggestion}」のことであれば、列の対応を指定してください。"
@@ -80,7 +80,7 @@ def omitted_place(one: Omitted) -> str:
     return f"{one.place}行目" if one.place.number else f"シート「{one.place.sheet}」"
 
 
-def as_json(found: Understood) -> dict[str, Any]:
+def as_json(found: ParsedImport) -> dict[str, Any]:
     """What the pages 列の対応 and 値の対応 show of the file."""
     return {
         "columns": [
@@ -95,7 +95,7 @@ def as_json(found: Understood) -> dict[str, Any]:
     }
 
 
-def _column(source: Source) -> dict[str, str]:
+def _column(source: SourceColumn) -> dict[str, str]:
     return {name: getattr(source, name) for name in ("letter", "target", "verdict", "suggestion")}
 
 

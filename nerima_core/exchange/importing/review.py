@@ -5,16 +5,21 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any, NamedTuple
 
-from nerima_core.common.tables.shapes import column_letter
+from nerima_core.common.tables.datatypes import column_letter
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange.cells import Day
 from nerima_core.exchange.columns import Column
-from nerima_core.exchange.importing.fates import Fate
+from nerima_core.exchange.importing.cell_outcomes import CellOutcome
 from nerima_core.exchange.importing.operations import Range
 from nerima_core.exchange.models import ImportRow, ImportSheetPart
 
 _ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
-_RANK = [Fate.OPEN, Fate.STORED, Fate.HEADING, Fate.LEFT_OUT]  # the first of its cells' fates is a row's
+_RANK = [
+    CellOutcome.OPEN,
+    CellOutcome.STORED,
+    CellOutcome.HEADING,
+    CellOutcome.LEFT_OUT,
+]  # the first of its cells' fates is a row's
 
 
 def part_at(report: Mapping[str, Any], sheet: int | None, row: int, page: int) -> int | None:
@@ -35,7 +40,7 @@ def grid(part: ImportSheetPart, chosen: Range | None) -> dict[str, Any]:
     rows = []
     for number, drawn in part.content["rows"]:
         cells = [
-            {"at": at, "text": text, "fate": fate and Fate(fate), "words": words, "across": across, "down": down}
+            {"at": at, "text": text, "fate": fate and CellOutcome(fate), "words": words, "across": across, "down": down}
             | {"is_chosen": is_chosen(number, at)}
             for at, text, fate, words, across, down in drawn
         ]

@@ -3,8 +3,8 @@
 import subprocess
 from pathlib import Path
 
-from nerima_core.common import scratch
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common import temp_files
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.files.errors import FileRefused
 from nerima_core.files.gate import pdf_pages, workbooks
 from nerima_core.files.gate.findings import (
@@ -32,7 +32,7 @@ _NO_COPY_OF_LAYERS = (
 
 def examine(name: str, content: bytes, kind: FileType, seconds: int) -> Result:
     """Raises Ended when `seconds` or the memory do not suffice."""
-    with scratch.folder() as folder:
+    with temp_files.folder() as folder:
         return apart(lambda report: _examine(name, content, kind, Path(folder)), seconds)
 
 

@@ -1,7 +1,7 @@
 """Looks once at the uploads that went out before there was a gate, because each may be a leak.
 
 It examines the uploads themselves: the packets that were made from them have lost their black boxes.
-The same chore has the outdated verdicts of an earlier release renewed (`verdicts.py`).
+The same chore has the outdated verdicts of an earlier release renewed (`inspection_results.py`).
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -15,12 +15,12 @@ from django.tasks import task
 
 from nerima_core.common.shutdown import stoppable
 from nerima_core.files.errors import ContentChanged, Discarded
+from nerima_core.files.gate.inspection_results import outdated_files
 from nerima_core.files.gate.sent_uploads import SOURCES, Exposure, SentUpload, all_sent
 from nerima_core.files.gate.services import BACKGROUND_PRIORITY, WORKER_SECONDS, inspect_file
-from nerima_core.files.gate.verdicts import outdated_files
 from nerima_core.files.models import ExposureReview, StoredFile
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization import rules
 
 _GONE = "元のファイルが廃棄されたか失われているため、検査できません。"

@@ -2,7 +2,7 @@
 
 from django import forms
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.validators import reason_text
 from nerima_core.files.gate.models import Clearance
 from nerima_core.files.models import FileInspection
@@ -11,7 +11,7 @@ _HOLD = "hold"
 _TEXT_AREA = forms.Textarea(attrs={"rows": 3, "class": "in-t"})
 
 
-class ClearanceForm(WardForm):
+class ClearanceForm(ProjectForm):
     """Nothing is chosen beforehand, because this is a verdict."""
 
     clearance = forms.ChoiceField(label="取扱い", widget=forms.RadioSelect)
@@ -34,7 +34,7 @@ class ClearanceForm(WardForm):
         return "" if chosen == _HOLD else chosen
 
 
-class ConclusionForm(WardForm):
+class ConclusionForm(ProjectForm):
     """Asks what the office has made of the files that went out."""
 
     conclusion = forms.CharField(

@@ -6,10 +6,10 @@ from typing import IO
 from django.utils import timezone
 
 from nerima_core.files import purposes
+from nerima_core.files.gate.inspection_results import copy_name
 from nerima_core.files.gate.queries import flagged, needs_inspection
 from nerima_core.files.gate.sent_uploads import SentUpload
 from nerima_core.files.gate.services import inspect_file
-from nerima_core.files.gate.verdicts import copy_name
 from nerima_core.files.models import StoredFile
 from nerima_core.files.services import open_content
 from nerima_core.history.errors import DomainError

@@ -7,7 +7,6 @@ from pathlib import Path
 import pikepdf
 from PIL import ImageStat
 
-from nerima_core.files.blackout.undrawn import annotation_content
 from nerima_core.files.gate import pdf_fonts, pdf_leftovers
 from nerima_core.files.gate.findings import Concealed, Concealment, on_page, picture_pages
 from nerima_core.files.redaction.canvas import drop_font_bitmaps
@@ -17,6 +16,7 @@ from nerima_core.files.redaction.glyphs import UNKNOWN, Font
 from nerima_core.files.redaction.interpreter import Painting
 from nerima_core.files.redaction.telling import folded, is_read
 from nerima_core.files.redaction.translucency import see_through_pages
+from nerima_core.files.redaction_engine.hidden_content import annotation_content
 from nerima_core.printing.uploads.annotations import is_shown
 from nerima_core.printing.uploads.layers import BrowserLayers, members
 from nerima_core.printing.uploads.pages import ShownPages

@@ -12,7 +12,7 @@ from nerima_core.files.redaction import objects
 from nerima_core.files.redaction.apart import Ended, apart
 from nerima_core.files.services import content_of
 from nerima_core.history.errors import DomainError
-from nerima_core.printing import caching
+from nerima_core.printing import pdf_cache
 from nerima_core.printing.uploads.pages import to_bytes
 
 # XMP, the editing program's own data, and what vouches for a signature.
@@ -30,15 +30,15 @@ class UnreadableFile(DomainError):
 def without_properties(stored: StoredFile) -> bytes:
     """Return the same bytes each time. Raises UnreadableFile, and as `content_of` does."""
     content = content_of(stored)  # first, so that the cache does not serve a file that is gone
-    key = caching.key_of(["without properties and names", stored.digest])
-    stripped = caching.find(key)
+    key = pdf_cache.key_of(["without properties and names", stored.digest])
+    stripped = pdf_cache.find(key)
     if stripped is None:
         strip = without_names if stored.type == FileType.XLSX else _strip_pdf
         try:
             stripped = apart(lambda report: strip(content), REQUEST_SECONDS)
         except Ended:
             raise UnreadableFile(stored.name) from None
-        caching.keep(key, stripped)
+        pdf_cache.keep(key, stripped)
     return stripped
 
 

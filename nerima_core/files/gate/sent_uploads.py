@@ -10,7 +10,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.files.gate.findings import DOUBTFUL_LAYER, SPELLING_FONT, UNTRIMMED_FONT, Concealed, Concealment
 from nerima_core.files.gate.models import Clearance
 from nerima_core.files.models import ExposureReview, FileInspection, StoredFile
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 
 
 @dataclass(frozen=True)

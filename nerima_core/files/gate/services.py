@@ -11,14 +11,14 @@ from nerima_core.common.shutdown import stoppable
 from nerima_core.files import purposes
 from nerima_core.files import services as files
 from nerima_core.files.gate.findings import UNEXAMINED, Result
+from nerima_core.files.gate.inspection_results import COPY_PURPOSE, current_inspection, record
 from nerima_core.files.gate.models import Clearance
 from nerima_core.files.gate.queries import FlaggedFile, needs_inspection
-from nerima_core.files.gate.verdicts import COPY_PURPOSE, current_inspection, record
 from nerima_core.files.kinds import FileType
 from nerima_core.files.models import FileInspection, StoredFile
 from nerima_core.files.redaction.apart import Ended
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.files.gate.findings import UNREAD_WORKBOOK, WHOLE_FILE, Concealed, Concealment
 
 _NAMED_AT_MOST = 10

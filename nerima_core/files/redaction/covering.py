@@ -12,11 +12,11 @@ from urllib.parse import unquote
 import pikepdf
 from PIL import Image, ImageChops
 
-from nerima_core.files.redaction import rasters, scans, traces
+from nerima_core.files.redaction import faint_content, rasters, scans
 from nerima_core.files.redaction.canvas import MARGIN, Canvas
 from nerima_core.files.redaction.findings import Box, Finding, Hidden
 from nerima_core.files.redaction.interpreter import Painting
-from nerima_core.files.redaction.marks import Kind, Mark, Piece, around, transformed
+from nerima_core.files.redaction.marks import Mark, MarkKind, Piece, around, transformed
 from nerima_core.files.redaction.objects import is_hidden
 from nerima_core.files.redaction.shadows import is_decoration
 from nerima_core.files.redaction.telling import folded, has_unread_words, is_read
@@ -67,9 +67,9 @@ class Sheet:
 
     def erase_traces(self, picture: Image.Image) -> None:
         """Take what is left of its hidden content out of its colour `picture`."""
-        traces.erase(picture, self._seen, [*self._letter_traces(), *self._other_traces()])
+        faint_content.erase(picture, self._seen, [*self._letter_traces(), *self._other_traces()])
 
-    def _letter_traces(self) -> Iterator[traces.Trace]:
+    def _letter_traces(self) -> Iterator[faint_content.Trace]:
         painted = self._hidden - self._unpainted
         for letter in self._there:
             if letter in painted and (letter in self._visibility.faint_letters or not self._cover(letter)):
@@ -77,7 +77,7 @@ class Sheet:
                 for box in (letter.box, letter.box.grown(_RINGING)):
                     yield box, Image.new("L", (1, 1), 255)
 
-    def _other_traces(self) -> Iterator[traces.Trace]:
+    def _other_traces(self) -> Iterator[faint_content.Trace]:
         for mask in self._visibility.traces:
             found = Image.new("L", mask.size)
             for box in (*self._visibility.drawings, *self._visibility.images):
@@ -112,7 +112,7 @@ class Sheet:
 
     @cached_property
     def _unpainted(self) -> set[Piece]:
-        return {one for mark in self.painting.marks if mark.kind is Kind.INVISIBLE_TEXT for one in mark.pieces}
+        return {one for mark in self.painting.marks if mark.kind is MarkKind.INVISIBLE_TEXT for one in mark.pieces}
 
     @cached_property
     def _hidden(self) -> set[Piece]:
@@ -199,7 +199,7 @@ class Sheet:
             box = mark.pieces[0].box
             if box.longest < _SHRUNK and mark.image.Width * mark.image.Height > _PIXELS:
                 doubts.append((box, "極端に縮小された画像"))
-            elif mark.kind is Kind.IMAGE and not mark.unmasked and scans.shows_through(mark.image, box):
+            elif mark.kind is MarkKind.IMAGE and not mark.unmasked and scans.shows_through(mark.image, box):
                 doubts.append((None, _UNEVEN_BAR))
         for place, cause in doubts:
             finding = self._at(place, Hidden.UNJUDGED, f"隠れた内容の有無を判定できません（{cause}）")
@@ -209,7 +209,7 @@ class Sheet:
         """Letters with others of their size typed over them: both are seen, and neither is read."""
         return {
             under
-            for under, over, share in self._visibility.overlaps.get(Kind.TEXT, ())
+            for under, over, share in self._visibility.overlaps.get(MarkKind.TEXT, ())
             if share >= 0.7 and under.is_upright and over.is_upright and over.size <= 2 * under.size <= 4 * over.size
             if under.text.isalnum() and not {under.text, over.text} & _ENCLOSING and not {under, over} & self._hidden
         }
@@ -220,7 +220,7 @@ class Sheet:
         unread = [(one, address) for one, address in links if address and not is_read(address, folded(self.text))]
         if not unread:
             return
-        marks = (mark for mark in self.painting.marks if mark.kind is not Kind.PLAIN)
+        marks = (mark for mark in self.painting.marks if mark.kind is not MarkKind.PLAIN)
         shown = [one for mark in marks for one in mark.pieces if one not in self._hidden]
         for link, address in unread:
             box = transformed(self.painting.matrix, link["/Rect"])

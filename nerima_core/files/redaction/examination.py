@@ -17,10 +17,9 @@ import pikepdf
 from django.db import DatabaseError
 from PIL import UnidentifiedImageError
 
-from nerima_core.common import scratch
+from nerima_core.common import temp_files
 from nerima_core.files.errors import BrokenFile, LockedFile, NeedsPassword, TooIntricate, TooManyPages
 from nerima_core.files.examining import MAX_PAGES
-from nerima_core.files.redaction.accounting import unaccounted
 from nerima_core.files.redaction.apart import Ended, Report, apart
 from nerima_core.files.redaction.canvas import drop_font_bitmaps
 from nerima_core.files.redaction.covering import Sheet
@@ -30,7 +29,8 @@ from nerima_core.files.redaction.interpreter import Painting
 from nerima_core.files.redaction.parts import in_document
 from nerima_core.files.redaction.telling import unshown
 from nerima_core.files.redaction.translucency import see_through_pages
-from nerima_core.printing import imprint
+from nerima_core.files.redaction.unused_objects import unaccounted
+from nerima_core.printing import document_info
 
 _SECONDS = 50  # the server takes a request for a dead one soon after
 _PAGES_A_SECOND = 2  # of a longer file, which only the command reads
@@ -60,7 +60,7 @@ def examine(
     BrokenFile, TooManyPages (more than `most_pages`), TooIntricate: what cannot be read to the end is not let out.
     """
     # The folder is made here, so that it goes also when the check is killed.
-    with opened(name, BytesIO(content), most_pages) as pdf, scratch.folder() as folder:
+    with opened(name, BytesIO(content), most_pages) as pdf, temp_files.folder() as folder:
         if seconds and len(pdf.pages) > seconds * _MOST_PAGES_A_SECOND:
             raise TooIntricate(name)  # trying would only keep a web process from the pages
         limit = max(_SECONDS, len(pdf.pages) // _PAGES_A_SECOND) * (_JOB_FACTOR if progress else 1)
@@ -103,9 +103,9 @@ def _publisher(pdf: pikepdf.Pdf) -> str:
     Read before the fork, and for a PDF of this program alone: the command checks other files without a database.
     """
     info = pdf.trailer.get("/Info")
-    if isinstance(info, pikepdf.Dictionary) and str(info.get("/Creator", "")) == imprint.PROGRAM:
+    if isinstance(info, pikepdf.Dictionary) and str(info.get("/Creator", "")) == document_info.PROGRAM:
         with suppress(DatabaseError):
-            return imprint.current().author
+            return document_info.current().author
     return ""
 
 
@@ -132,6 +132,6 @@ def findings_in(
 
 
 def _see_through(content: bytes, within: str | None) -> list[Finding]:
-    with tempfile.TemporaryDirectory(dir=within) if within else scratch.folder() as folder:
+    with tempfile.TemporaryDirectory(dir=within) if within else temp_files.folder() as folder:
         pages = list(see_through_pages(content, Path(folder), only_translucent=True))
     return [Finding(Hidden.SEE_THROUGH, "墨塗りが透けています。不透明な黒で塗り直してください", page) for page in pages]

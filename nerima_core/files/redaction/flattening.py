@@ -9,13 +9,13 @@ from pathlib import Path
 
 import pikepdf
 
-from nerima_core.files.blackout.picture_pdf import DPI, as_g4, write_pdf
-from nerima_core.files.blackout.sources import PdfSource
 from nerima_core.files.errors import BrokenFile, FileRefused, TooIntricate
 from nerima_core.files.examining import MAX_PAGES
-from nerima_core.files.redaction import accounting, translucency
+from nerima_core.files.redaction import translucency, unused_objects
 from nerima_core.files.redaction.apart import Ended, Report, apart
 from nerima_core.files.redaction.examination import UNREADABLE, opened
+from nerima_core.files.redaction_engine.picture_pdf import DPI, as_g4, write_pdf
+from nerima_core.files.redaction_engine.sources import PdfSource
 
 PDFTOPPM = ("pdftoppm", "-r", str(DPI), "-cropbox", "-jpeg", "-jpegopt", "quality=75", "-progress")
 _SECONDS, _SECONDS_A_PAGE = 60, 5
@@ -74,7 +74,7 @@ def flatten(
     with (folder / "copy.pdf").open("wb") as out:
         write_pdf(out, zip(map(Path.read_bytes, pages), sizes, strict=True), count)
     with opened(name, folder / "copy.pdf", MAX_PAGES) as copy:
-        if len(copy.pages) != count or any(accounting.unaccounted(copy, "")):
+        if len(copy.pages) != count or any(unused_objects.unaccounted(copy, "")):
             raise BrokenFile(name)
     return Copy(folder / "copy.pdf", pages)
 

@@ -12,7 +12,7 @@ from pikepdf import Dictionary, Name
 
 from nerima_core.files.redaction.findings import Box
 from nerima_core.files.redaction.glyphs import Font, font_key
-from nerima_core.files.redaction.marks import Content, Kind, Mark, Matrix, Piece, Segment, transformed
+from nerima_core.files.redaction.marks import Content, Mark, MarkKind, Matrix, Piece, Segment, transformed
 from nerima_core.files.redaction.objects import children, is_hidden
 from nerima_core.files.redaction.paths import intricate, subpaths_of
 
@@ -204,7 +204,7 @@ class Painting:
         if name in _FILLS and self._state.has_opaque_tiles:  # poppler leaves seams between them
             drawn = b"q 0.5 g %s %s Q %s" % (path, b"f*" if "*" in name else b"f", drawn)
         pieces = [one.piece(len(self.marks), pen) for one in telling or subpaths]
-        kind = Kind.OUTLINE if telling else Kind.PLAIN
+        kind = MarkKind.OUTLINE if telling else MarkKind.PLAIN
         mark = Mark(drawn, kind=kind, pieces=pieces, alone=alone, absent=absent, is_area=name in _FILLS)
         if telling:
             mark.course = frozenset((round(x), round(y)) for subpath in subpaths for x, y in subpath.points)
@@ -217,7 +217,7 @@ class Painting:
         is_stencil = bool(image.get("/ImageMask"))
         mark = Mark(
             drawn,
-            kind=Kind.STENCIL if is_stencil else Kind.IMAGE,
+            kind=MarkKind.STENCIL if is_stencil else MarkKind.IMAGE,
             pieces=[Piece(box, len(self.marks), (image.objgen, box) if image.is_indirect else drawn)],
             alone=b"q 0 g " + drawn + b" Q",
             is_area=True,
@@ -241,7 +241,7 @@ class Painting:
             Mark(
                 drawn,
                 b"3 Tr " + drawn,  # it still moves the text position
-                kind=Kind.INVISIBLE_TEXT if is_invisible else Kind.TEXT,
+                kind=MarkKind.INVISIBLE_TEXT if is_invisible else MarkKind.TEXT,
                 pieces=pieces,
                 alone=b"0 g 0 G %d Tr %s" % (mode % 4 % 3, drawn),
                 absent=b"%d Tr %s %d Tr" % (mode | 3, drawn, mode),
@@ -309,7 +309,7 @@ class Painting:
             pattern = self._resource("/Pattern", operands[-1])
             if isinstance(pattern, pikepdf.Stream):
                 tile = transformed(_matrix(pattern.get("/Matrix", MATRIX_IDENTITY)), pattern.BBox)
-                areas = (one for one in self._inspect(pattern) if one.is_area and one.kind is not Kind.STENCIL)
+                areas = (one for one in self._inspect(pattern) if one.is_area and one.kind is not MarkKind.STENCIL)
                 self._state.has_opaque_tiles = any(
                     one.pieces[0].box.shared(tile) > 0.99 for one in areas if one.pieces and not one.unmasked
                 )
@@ -327,8 +327,8 @@ class Painting:
         inner.root.resources, inner._inspected = self._content.resources, self._inspected
         self._inspected[stream.objgen] = inner.marks
         inner._form(stream)
-        letters = sum(len(one.pieces) for one in inner.marks if one.kind in (Kind.TEXT, Kind.INVISIBLE_TEXT))
-        outlines = sum(len(one.pieces) for one in inner.marks if one.kind is Kind.OUTLINE)
+        letters = sum(len(one.pieces) for one in inner.marks if one.kind in (MarkKind.TEXT, MarkKind.INVISIBLE_TEXT))
+        outlines = sum(len(one.pieces) for one in inner.marks if one.kind is MarkKind.OUTLINE)
         images = [one.image for one in inner.marks if one.image is not None]
         self.is_unclear |= inner.is_unclear or letters > most or outlines > 2
         self.placeless_images += [

@@ -11,7 +11,7 @@ Matrix = tuple[float, float, float, float, float, float]
 Point = tuple[float, float]
 
 
-class Kind(Enum):
+class MarkKind(Enum):
     """What a mark is made of."""
 
     TEXT = auto()
@@ -49,7 +49,7 @@ class Segment:
 class Mark(Segment):
     """One painting operator. `absent` replaces it in the page; `alone` shows what it stores, on an empty sheet."""
 
-    kind: Kind
+    kind: MarkKind
     pieces: Sequence[Piece]
     alone: bytes
     absent: bytes = b""

@@ -14,9 +14,9 @@ from PIL import Image, ImageChops, ImageStat
 from nerima_core.files.redaction.canvas import Canvas, Variant
 from nerima_core.files.redaction.findings import Box
 from nerima_core.files.redaction.glyphs import UNKNOWN
-from nerima_core.files.redaction.marks import Kind, Piece, around
+from nerima_core.files.redaction.marks import MarkKind, Piece, around
+from nerima_core.files.redaction.mask_patterns import replaced
 from nerima_core.files.redaction.rasters import WRITTEN, at_least, below, busy, count, edges, narrowed, patches, solid
-from nerima_core.files.redaction.substitutes import replaced
 
 _DPI = 150
 _BODY = 36  # dots: a larger letter is looked at in a reduced drawing
@@ -34,7 +34,7 @@ _TALLEST = 70  # dots at 100 dpi, 18 mm: a taller dark area is a photograph
 def on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
     """Those of the unseen letters at which the page's images show writing, and no box, pattern or label."""
     canvas = Canvas(canvas.painting, canvas.sheet, _DPI)
-    typed = {one: one.absent for one in canvas.painting.marks if one.kind is Kind.TEXT}
+    typed = {one: one.absent for one in canvas.painting.marks if one.kind is MarkKind.TEXT}
     (page,) = canvas.draw([Variant(typed)], smooth=True)
 
     @cache

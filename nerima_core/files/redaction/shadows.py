@@ -13,7 +13,7 @@ import pikepdf
 from PIL import Image, ImageChops, ImageFilter, ImageOps, ImageStat
 
 from nerima_core.files.redaction.canvas import Canvas, Variant
-from nerima_core.files.redaction.marks import Kind, Mark, around
+from nerima_core.files.redaction.marks import Mark, MarkKind, around
 from nerima_core.files.redaction.rasters import at_least, below, count, differing, edges, spread, widened
 from nerima_core.files.redaction.scans import pixels
 
@@ -32,7 +32,7 @@ _MISFIT = 40  # of 255, on average in a window: Office's shadows have up to 35, 
 
 def is_decoration(canvas: Canvas, mark: Mark) -> bool:
     """Whether the picture says nothing that the page does not, however much of it is hidden."""
-    colours = _plane(mark.image) if mark.kind is Kind.IMAGE else None
+    colours = _plane(mark.image) if mark.kind is MarkKind.IMAGE else None
     if colours is None:
         return False
     if not mark.unmasked:
@@ -110,7 +110,7 @@ def _slopes(line: bytes) -> int:
 def _repeats_text(canvas: Canvas, mark: Mark, mask: Image.Image) -> bool:
     """Whether the mask is the text at its place, moved, thickened and blurred. That text is judged by itself."""
     canvas = Canvas(canvas.painting, mark.pieces[0].box, _DPI)
-    texts = [text for text in canvas.painting.marks if text.kind is Kind.TEXT and text.pieces]
+    texts = [text for text in canvas.painting.marks if text.kind is MarkKind.TEXT and text.pieces]
     texts = [text for text in texts if canvas.sheet.shared(around(text.pieces))]
     if not texts:
         return False

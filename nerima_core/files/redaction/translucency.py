@@ -13,7 +13,7 @@ from nerima_core.files.redaction import objects
 from nerima_core.files.redaction.canvas import MARGIN, Canvas, Variant, drop_font_bitmaps
 from nerima_core.files.redaction.interpreter import Painting
 from nerima_core.files.redaction.layers import crowded
-from nerima_core.files.redaction.marks import Kind, Mark, Piece, transformed
+from nerima_core.files.redaction.marks import Mark, MarkKind, Piece, transformed
 from nerima_core.files.redaction.rasters import at_least, below, count, differing, edges, narrowed, widened
 from nerima_core.files.redaction.scans import may_hold_writing
 from nerima_core.files.redaction.shadows import is_blurred, is_decoration
@@ -141,13 +141,13 @@ def _may_cover_something(source: Path | bytes, number: int, translucent: Image.I
 def _has_veiled_content(canvas: Canvas, area: Image.Image, boxes: Image.Image) -> bool:
     """`area` is the translucent part of the dark `boxes`."""
     marks = canvas.painting.marks
-    codes = set(crowded([mark for mark in marks if mark.kind is Kind.PLAIN]))
+    codes = set(crowded([mark for mark in marks if mark.kind is MarkKind.PLAIN]))
     pieces = [piece for mark in marks for piece in mark.pieces if area.crop(canvas.place(piece.box)).getbbox()]
     covers = [piece for piece in pieces if not piece.text and not piece.is_thin]
     has_shading = "sh" in canvas.painting.operators  # it is no mark, and may lie over anything
     for piece in pieces:
         mark = marks[piece.order]
-        if piece.is_polygon or (mark.kind is Kind.PLAIN and mark not in codes):
+        if piece.is_polygon or (mark.kind is MarkKind.PLAIN and mark not in codes):
             continue
         if mark.image is not None:
             is_veiled = _has_detail(canvas, mark, area) and not is_decoration(canvas, mark)

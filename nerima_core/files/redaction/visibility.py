@@ -15,7 +15,7 @@ from nerima_core.files.redaction import rasters
 from nerima_core.files.redaction.canvas import Canvas, Variant
 from nerima_core.files.redaction.findings import Box
 from nerima_core.files.redaction.layers import Overlap, crowded, layers_of, overlaps
-from nerima_core.files.redaction.marks import Kind, Mark, Piece, around
+from nerima_core.files.redaction.marks import Mark, MarkKind, Piece, around
 from nerima_core.files.redaction.rasters import (
     below,
     busy,
@@ -49,7 +49,7 @@ _UNRULED = 0.6  # of a hidden part: closer lines are a hatching or a code
 _MOST_LAYERS = 12
 _COARSEST = 0.45  # dots a point
 # How much two marks must overlap to be drawn apart.
-_OVERLAP = {Kind.TEXT: 0.3, Kind.OUTLINE: 0.3, Kind.STENCIL: 0.0, Kind.IMAGE: 0.0}
+_OVERLAP = {MarkKind.TEXT: 0.3, MarkKind.OUTLINE: 0.3, MarkKind.STENCIL: 0.0, MarkKind.IMAGE: 0.0}
 # Pale shapes on white are seen; dark ones on black are not.
 _LIGHTNESS = [value * value // 255 for value in range(256)]
 _PALEST = 24  # of that lightness: a tint of 5 % is seen, one of 4 % is not
@@ -66,7 +66,7 @@ class Visibility:
         self.drawings: list[Box] = []
         self.images: list[Box] = []
         self.unclear: list[Box] = []
-        self.overlaps: dict[Kind, list[Overlap]] = {}
+        self.overlaps: dict[MarkKind, list[Overlap]] = {}
         self.traces: list[Image.Image] = []  # where hidden drawings and images still change the page a little
         self.faint_letters: set[Piece] = set()
         self._writing: list[tuple[Image.Image, Sequence[Mark]]] = []
@@ -87,8 +87,8 @@ class Visibility:
 
     def _is_plain_scan(self) -> bool:
         """One image that nothing can cover or clip need not be drawn."""
-        painted = [one for one in self._marks if one.kind is not Kind.INVISIBLE_TEXT]
-        if len(painted) != 1 or painted[0].kind is not Kind.IMAGE or painted[0].unmasked:
+        painted = [one for one in self._marks if one.kind is not MarkKind.INVISIBLE_TEXT]
+        if len(painted) != 1 or painted[0].kind is not MarkKind.IMAGE or painted[0].unmasked:
             return False
         painting = self._canvas.painting
         is_in_form = painted[0] not in painting.root.objects["/X0"].segments
@@ -96,9 +96,9 @@ class Visibility:
             not is_in_form and painting.operators <= _PLACING and self._canvas.sheet.holds(around(painted[0].pieces), 2)
         )
 
-    def _layers(self, kind: Kind) -> list[list[Mark]]:
+    def _layers(self, kind: MarkKind) -> list[list[Mark]]:
         marks = [one for one in self._marks if one.kind is kind]
-        if kind is Kind.PLAIN:
+        if kind is MarkKind.PLAIN:
             return [layer] if (layer := crowded(marks)) else []
         self.overlaps[kind] = list(overlaps(marks, self._canvas.box))
         layers = layers_of(marks, self.overlaps[kind], _OVERLAP[kind])
@@ -108,12 +108,12 @@ class Visibility:
 
     def _judge(self) -> None:
         judges = {
-            Kind.TEXT: self._text,
-            Kind.OUTLINE: self._paths,
-            Kind.PLAIN: self._paths,
-            Kind.STENCIL: self._stencils,
+            MarkKind.TEXT: self._text,
+            MarkKind.OUTLINE: self._paths,
+            MarkKind.PLAIN: self._paths,
+            MarkKind.STENCIL: self._stencils,
         }
-        layers, images = [layer for kind in judges for layer in self._layers(kind)], self._layers(Kind.IMAGE)
+        layers, images = [layer for kind in judges for layer in self._layers(kind)], self._layers(MarkKind.IMAGE)
         variants = [Variant()] if layers else []
         for layer in layers:
             variants += [Variant({one: one.absent for one in layer}), _alone(layer)]
@@ -165,7 +165,7 @@ class Visibility:
 
     def _paths(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
         """A path is seen by its contour: the page changes there when the path is taken out."""
-        is_outline = layer[0].kind is Kind.OUTLINE
+        is_outline = layer[0].kind is MarkKind.OUTLINE
         if is_outline:
             self._writing.append((widened(below(alone, 128), 1), ()))
         contours = edges(alone)
@@ -276,7 +276,7 @@ class Visibility:
         inner = inner.crop((1, 1, patch.width + 1, patch.height + 1))
         # An image that is blank all over may be one that poppler could not decode, unless it is a black cover or
         # the background of a mixed-raster scan.
-        is_mixed = any(one.kind is Kind.STENCIL or one.unmasked for one in self._marks)
+        is_mixed = any(one.kind is MarkKind.STENCIL or one.unmasked for one in self._marks)
         if not is_mixed and spread(stored[0], narrowed(area, 2)) < _FLAT and below(stored[0], _BLACK).getbbox() is None:
             return True
         shown = self.page.crop(place)

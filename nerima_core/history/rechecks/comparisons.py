@@ -12,10 +12,10 @@ from django.db import connection
 from django.db.models import Max, Model, Q, QuerySet
 from django.utils import timezone
 
-from nerima_core.common import failures
+from nerima_core.common import error_isolation
 from nerima_core.history import chain
-from nerima_core.history.dependencies import by_trail, named_in
 from nerima_core.history.links import Link
+from nerima_core.history.query_dependencies import by_trail, named_in
 from nerima_core.history.rechecks.results import RecheckResult
 
 # Given the history rows that were written to one table, it selects the rows that they can concern.
@@ -87,13 +87,13 @@ def register(*rechecks: Recheck) -> None:
 
 
 def run_all(now: datetime) -> None:
-    failures.each(_RECHECKS, lambda recheck: recheck.run(now))
+    error_isolation.each(_RECHECKS, lambda recheck: recheck.run(now))
 
 
 def run_outdated(now: datetime) -> None:
     """After a write that concerns every row, pages would otherwise compare them all until the night."""
     outdated = [recheck for recheck in _RECHECKS if recheck.doubtful() is _EVERY_ROW]
-    failures.each(outdated, lambda recheck: recheck.run(now))
+    error_isolation.each(outdated, lambda recheck: recheck.run(now))
 
 
 def through(column: str) -> Reach:
@@ -110,8 +110,8 @@ def with_earlier_states(written: QuerySet) -> QuerySet:
 def _first_entries_after(tables: Collection[str], sequence: int) -> dict[str, int]:
     """Return, by table, the first history row that was committed after the link `sequence`.
 
-    The quoted tables tell `history.memo` what a narrowed result depends on. The links only repeat those, so their
-    table is not quoted.
+    The quoted tables tell `history.result_cache` what a narrowed result depends on. The links only repeat those, so
+    their table is not quoted.
     """
     # The cast keeps the planner from reading the links of all years through their index by table.
     later = f"""

@@ -13,7 +13,7 @@ from pathlib import Path
 from django.conf import settings
 from django.db.models import BooleanField, Value
 
-from nerima_core.common.descriptors import not_inherited
+from nerima_core.common.file_descriptors import not_inherited
 
 _WIDTH = 10  # digits of each number; one write of fixed length is never seen half
 

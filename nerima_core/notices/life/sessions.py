@@ -12,7 +12,7 @@ from django.db import connection
 from django.db.models import BooleanField
 from django.db.models.expressions import RawSQL
 
-from nerima_core.common.descriptors import not_inherited
+from nerima_core.common.file_descriptors import not_inherited
 from nerima_core.notices.models import Job
 
 _TABLE = Job._meta.db_table

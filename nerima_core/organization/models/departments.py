@@ -15,7 +15,7 @@ from nerima_core.common.regime import Body
 from nerima_core.common.text import name_key
 from nerima_core.history.models import TrackedQuerySet
 from nerima_core.history.periods import PeriodQuerySet
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models.changes import Cancellable, StandingManager
 from nerima_core.organization.models.walking import reached
 from nerima_core.organization.scoping import DepartmentScoped
@@ -51,7 +51,7 @@ class Department(DepartmentScoped, Cancellable):
     課 in the sense of the rule also are centres, libraries and 「区立中学校」 as one (規則の「課」の定義, domain §1.1).
     """
 
-    NAMED_WITH = ("parent",)  # for `history.deleted.in_bulk`
+    NAMED_WITH = ("parent",)  # for `history.deleted_rows.in_bulk`
 
     kind = models.CharField("段階", max_length=10, choices=DepartmentKind)
     name = models.CharField("名称", max_length=80)

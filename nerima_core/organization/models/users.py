@@ -16,7 +16,7 @@ from django.utils import timezone
 from nerima_core.common import municipality
 from nerima_core.history.models import TrackedQuerySet, TrackedWrites, trail
 from nerima_core.history.periods import PeriodQuerySet
-from nerima_core.history.writing import ActorText
+from nerima_core.history.write_context import ActorText
 from nerima_core.organization.models.changes import Cancellable, StandingManager
 from nerima_core.organization.models.departments import Department, Succession, each_with_predecessors
 from nerima_core.organization.models.handovers import HandOver, with_forerunners

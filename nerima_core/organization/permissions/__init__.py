@@ -4,11 +4,11 @@ from nerima_core.organization.permissions.assessments import ASSESSMENTS
 from nerima_core.organization.permissions.audits import AUDITS
 from nerima_core.organization.permissions.complaints import COMPLAINTS
 from nerima_core.organization.permissions.councils import COUNCILS
+from nerima_core.organization.permissions.delegated_actions import with_whoever_is_given_it
 from nerima_core.organization.permissions.disclosures import DISCLOSURES
 from nerima_core.organization.permissions.dispatches import DISPATCHES, with_office_head
 from nerima_core.organization.permissions.disposal import DISPOSALS
 from nerima_core.organization.permissions.exchange import EXCHANGE
-from nerima_core.organization.permissions.given import with_whoever_is_given_it
 from nerima_core.organization.permissions.grants import ANY, Grant, Rule, Scope
 from nerima_core.organization.permissions.home import PAGES
 from nerima_core.organization.permissions.incidents import INCIDENTS

@@ -1,6 +1,6 @@
 """権限表の中身（特定個人情報保護評価）: departments write their 評価書, the office brings them out."""
 
-from nerima_core.organization.permissions import finals
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import EDITS, Rule, own, ward
 from nerima_core.organization.roles import Role
 
@@ -16,7 +16,11 @@ ASSESSMENTS: dict[str, Rule] = {
     "edit_assessed_work": Rule("評価対象事務の編集", _OWN_OR_OFFICE, only=EDITS),
     "end_assessed_work": Rule("評価対象事務の終了", _OFFICE, only=EDITS),
     "remove_assessed_work": Rule(
-        "評価対象事務の取消し", _OFFICE, needs_reason=True, reverse="register_assessed_work", caution=finals.REMOVED
+        "評価対象事務の取消し",
+        _OFFICE,
+        needs_reason=True,
+        reverse="register_assessed_work",
+        caution=irreversible_actions.REMOVED,
     ),
     "count_assessed_work": Rule("対象人数・取扱者数の記入", _OWN_OR_OFFICE, reverse="remove_work_figure"),
     "remove_work_figure": Rule(
@@ -32,10 +36,10 @@ ASSESSMENTS: dict[str, Rule] = {
     "hear_assessment": Rule("公示と意見聴取の記入", _OWN_OR_OFFICE, only=EDITS),
     "review_assessment": Rule("第三者点検の記入", _OFFICE, only=EDITS),
     "submit_assessment": Rule("評価書の提出の記入", _OFFICE, only=EDITS),
-    "publish_assessment": Rule("評価書の公表の記入", _OFFICE, final=finals.PUBLISHED),
+    "publish_assessment": Rule("評価書の公表の記入", _OFFICE, final=irreversible_actions.PUBLISHED),
     "show_assessment": Rule("評価の公表ページへの掲載", _OFFICE, only=EDITS),
     "drop_assessment": Rule(
-        "評価の取りやめ", _OFFICE, needs_reason=True, reverse="start_assessment", caution=finals.DROPPED
+        "評価の取りやめ", _OFFICE, needs_reason=True, reverse="start_assessment", caution=irreversible_actions.DROPPED
     ),
     "take_over_assessment": Rule("過去の評価の引継ぎ", _OFFICE, reverse="drop_assessment"),
     "correct_assessment": Rule("評価の記録の訂正", _OFFICE, needs_reason=True, only=EDITS),

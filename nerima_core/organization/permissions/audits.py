@@ -1,6 +1,6 @@
 """権限表の中身（監査・研修）: the office and 監査 plan and settle, whoever audits writes, a department puts right."""
 
-from nerima_core.organization.permissions import finals
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import (
     DEPARTMENT,
     EDITS,
@@ -57,14 +57,18 @@ AUDITS: dict[str, Rule] = {
     "settle_audit": Rule("監査の結果の確定", _desk(PLANNED), reverse="reopen_audit"),
     "reopen_audit": Rule("監査の結果の確定の取消し", _desk(SETTLED), needs_reason=True, reverse="settle_audit"),
     "drop_audit": Rule(
-        "監査の取りやめ", _desk(PLANNED), needs_reason=True, reverse="plan_audit", caution=finals.DROPPED
+        "監査の取りやめ", _desk(PLANNED), needs_reason=True, reverse="plan_audit", caution=irreversible_actions.DROPPED
     ),
     "finding_list": page("指摘事項の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
     "view_auditfinding": Rule("指摘事項の閲覧", _SEE),
     "print_improvement": Rule("改善報告の印刷", _SEE),
     "edit_finding": Rule("指摘事項の編集", _team(OPEN), only=EDITS),
     "withdraw_finding": Rule(
-        "指摘事項の取消し", _desk(OPEN, REPORTED), needs_reason=True, reverse="add_finding", caution=finals.REMOVED
+        "指摘事項の取消し",
+        _desk(OPEN, REPORTED),
+        needs_reason=True,
+        reverse="add_finding",
+        caution=irreversible_actions.REMOVED,
     ),
     "move_finding_due": Rule("改善の期限の変更", _desk(OPEN), needs_reason=True, only=EDITS),
     "report_improvement": Rule(
@@ -95,9 +99,13 @@ AUDITS |= {
     "view_auditpaper": Rule("監査の資料の閲覧", _READ_PAPERS),
     "print_audit_paper": Rule("監査の資料の印刷", _READ_PAPERS),
     "edit_audit_paper": Rule("監査の資料の編集", _WRITE_PAPERS, only=EDITS),
-    "issue_audit_paper": Rule("監査の資料の発出", _WRITE_PAPERS, final=finals.ISSUED),
+    "issue_audit_paper": Rule("監査の資料の発出", _WRITE_PAPERS, final=irreversible_actions.ISSUED),
     "drop_audit_paper": Rule(
-        "監査の資料の取りやめ", _WRITE_PAPERS, needs_reason=True, reverse="draft_audit_paper", caution=finals.DROPPED
+        "監査の資料の取りやめ",
+        _WRITE_PAPERS,
+        needs_reason=True,
+        reverse="draft_audit_paper",
+        caution=irreversible_actions.DROPPED,
     ),
 }
 
@@ -109,7 +117,11 @@ AUDITS |= {
     "record_training": Rule("研修の記録", _RECORD_TRAINING, reverse="cancel_training"),
     "edit_training": Rule("研修の記録の編集", _RECORD_TRAINING, only=EDITS),
     "cancel_training": Rule(
-        "研修の記録の取消し", _RECORD_TRAINING, needs_reason=True, reverse="record_training", caution=finals.REMOVED
+        "研修の記録の取消し",
+        _RECORD_TRAINING,
+        needs_reason=True,
+        reverse="record_training",
+        caution=irreversible_actions.REMOVED,
     ),
 }
 

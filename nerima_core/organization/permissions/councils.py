@@ -1,8 +1,8 @@
 """権限表の中身（審議会）: the secretariat and the office keep the meetings; all staff may read them."""
 
-from nerima_core.organization.permissions import finals
-from nerima_core.organization.permissions.finals import Cause
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, Scope, own, ward
+from nerima_core.organization.permissions.irreversible_actions import Cause
 from nerima_core.organization.permissions.states import SCHEDULED
 from nerima_core.organization.roles import Role
 
@@ -54,17 +54,21 @@ MEMBERS = {
         {**keepers(), Role.ADMIN: ward()},
         needs_reason=True,
         reverse="create_body",
-        caution=finals.REMOVED,
+        caution=irreversible_actions.REMOVED,
     ),
     "edit_member_categories": Rule("委員の区分の編集", {**keepers(), Role.ADMIN: ward()}, only=EDITS),
     "begin_term": Rule("期の登録", keepers(), reverse="strike_out_term"),
     "strike_out_term": Rule(
-        "期の取消し", {**keepers(), Role.ADMIN: ward()}, needs_reason=True, reverse="begin_term", caution=finals.REMOVED
+        "期の取消し",
+        {**keepers(), Role.ADMIN: ward()},
+        needs_reason=True,
+        reverse="begin_term",
+        caution=irreversible_actions.REMOVED,
     ),
     "appoint_member": Rule("委員の委嘱", keepers(), reverse="strike_out_appointment"),
     "appoint_members": Rule("名簿による委嘱", keepers(), reverse="strike_out_appointment"),
     "strike_out_appointment": Rule(
-        "委嘱の取消し", keepers(), needs_reason=True, reverse="appoint_member", caution=finals.REMOVED
+        "委嘱の取消し", keepers(), needs_reason=True, reverse="appoint_member", caution=irreversible_actions.REMOVED
     ),
     "edit_appointment": Rule("委嘱の編集", keepers(), only=EDITS),
     "view_member": Rule("委員の閲覧", _READ),
@@ -162,7 +166,11 @@ MINUTES = {
     "import_minutes": Rule("会議要録の取込み", keepers(), only=READS),
     "confirm_minutes_import": Rule("会議要録の取込みの確認", keepers(), reverse="strike_out_meeting"),
     "strike_out_meeting": Rule(
-        "取り込んだ会議の取消し", keepers(), needs_reason=True, reverse="confirm_minutes_import", caution=finals.REMOVED
+        "取り込んだ会議の取消し",
+        keepers(),
+        needs_reason=True,
+        reverse="confirm_minutes_import",
+        caution=irreversible_actions.REMOVED,
     ),
     "view_minutes": Rule("会議要録の閲覧", _READ_MINUTES),
     "print_minutes": Rule("会議要録の印刷", _READ_MINUTES),
@@ -275,7 +283,11 @@ AMENDMENTS = {
     "print_amendment": Rule("条例改正の印刷", _READ),
     "create_amendment": Rule("条例改正の登録", keepers(), reverse="strike_out_amendment"),
     "strike_out_amendment": Rule(
-        "条例改正の取消し", keepers(), needs_reason=True, reverse="create_amendment", caution=finals.REMOVED
+        "条例改正の取消し",
+        keepers(),
+        needs_reason=True,
+        reverse="create_amendment",
+        caution=irreversible_actions.REMOVED,
     ),
     "edit_amendment": Rule("条例改正の編集", keepers("draft"), only=EDITS),
     "enact_amendment": Rule("条例改正の公布", keepers("draft"), reverse="undo_enactment"),

@@ -1,6 +1,6 @@
 """権限表の中身（開示等請求）: the office works on a request, a department sees what it is asked, others nothing."""
 
-from nerima_core.organization.permissions import finals
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import EDITS, READS, Grant, Rule, Scope, office, own, page, ward
 from nerima_core.organization.roles import Role
 
@@ -38,7 +38,7 @@ DISCLOSURES: dict[str, Rule] = {
         "開示等請求の受付の取消し",
         office(OPEN, DECIDED, WITHDRAWN, DECEASED),
         needs_reason=True,
-        final=finals.DESTROYED,
+        final=irreversible_actions.DESTROYED,
     ),
     # Each step that is taken there asks its own rule as well.
     "advance_request": Rule("開示等請求の処理", {Role.HEAD: own(), **office()}, only=EDITS),
@@ -55,8 +55,8 @@ DISCLOSURES: dict[str, Rule] = {
         office(OPEN, DECIDED, CLOSED),
         final="現在の下書きは取りやめとなり、入力した内容は新しい下書きに引き継がれます。",
     ),
-    "issue_letter": Rule("通知書等の発出", office(OPEN, DECIDED, CLOSED), final=finals.ISSUED),
-    "drop_letter": Rule("通知書等の取りやめ", office(), reverse="draft_letter", caution=finals.DROPPED),
+    "issue_letter": Rule("通知書等の発出", office(OPEN, DECIDED, CLOSED), final=irreversible_actions.ISSUED),
+    "drop_letter": Rule("通知書等の取りやめ", office(), reverse="draft_letter", caution=irreversible_actions.DROPPED),
     "print_letter": Rule("通知書等の印刷", office()),
     "export_letter": Rule("通知書等のWord出力", office()),
     "print_enclosure": Rule("通知書等に同封する用紙の印刷", office()),
@@ -84,7 +84,11 @@ DISCLOSURES |= {
     "record_request_remedy": Rule("照会のない訂正・利用停止の実施", _AFTERWARDS, only=EDITS),
     "return_referral": Rule("照会への回答の差戻し", _SEARCH, reverse="answer_referral"),
     "remove_referral": Rule(
-        "所管課への照会の取消し", _SEARCH, needs_reason=True, reverse="refer_request", caution=finals.REMOVED
+        "所管課への照会の取消し",
+        _SEARCH,
+        needs_reason=True,
+        reverse="refer_request",
+        caution=irreversible_actions.REMOVED,
     ),
     "edit_documents": Rule("対象文書の編集", _SEARCH, only=EDITS),
     "draft_decision": Rule("決定案の保存", office(OPEN), only=EDITS),
@@ -113,7 +117,11 @@ DISCLOSURES |= {
     "edit_third_party_address": Rule("第三者の住所の訂正", office(), only=EDITS),
     "tell_third_party": Rule("第三者への開示決定の通知", _RUNNING, only=EDITS),
     "remove_third_party": Rule(
-        "第三者への意見照会の取消し", _RUNNING, needs_reason=True, reverse="ask_third_party", caution=finals.REMOVED
+        "第三者への意見照会の取消し",
+        _RUNNING,
+        needs_reason=True,
+        reverse="ask_third_party",
+        caution=irreversible_actions.REMOVED,
     ),
     "execute_disclosure": Rule("開示の実施", _RUNNING, reverse="remove_execution"),
     "record_application": Rule("実施の申出の登録", _RUNNING, reverse="remove_application"),
@@ -150,7 +158,7 @@ DISCLOSURES |= {
     "withdraw_consultation": Rule("諮問の取下げの通知", _AFTERWARDS, only=EDITS),
     "redecide_appeal": Rule("裁決に基づく決定", _AFTERWARDS, only=EDITS),
     "remove_appeal": Rule(
-        "審査請求の取消し", _AFTERWARDS, needs_reason=True, reverse="file_appeal", caution=finals.REMOVED
+        "審査請求の取消し", _AFTERWARDS, needs_reason=True, reverse="file_appeal", caution=irreversible_actions.REMOVED
     ),
     "list_recipients": Rule("訂正した情報の提供先の登録", _AFTERWARDS, reverse="remove_recipient"),
     "tell_recipient": Rule("訂正した情報の提供先への通知", _AFTERWARDS, only=EDITS),
@@ -184,9 +192,9 @@ DISCLOSURES |= {
     "extend_again": Rule("決定の期限の再延長", office(OPEN), reverse="take_back_extension"),
     "notify_mass": Rule("期限の特例の通知", office(OPEN), reverse="take_back_extension"),
     "take_back_extension": Rule("延長・期限の特例の取消し", office(OPEN), needs_reason=True, reverse="extend_request"),
-    "remind_request_ends": Rule("開示等請求の期限の通知", {Role.SYSTEM: ward()}, final=finals.SENT),
+    "remind_request_ends": Rule("開示等請求の期限の通知", {Role.SYSTEM: ward()}, final=irreversible_actions.SENT),
     "close_request": Rule("開示等請求の終了", _NOT_CLOSED, reverse="reopen_request"),
     "reopen_request": Rule("開示等請求の終了の取消し", office(CLOSED), needs_reason=True, reverse="close_request"),
-    "erase_request": Rule("開示等請求の消去", office(CLOSED), final=finals.DESTROYED),
+    "erase_request": Rule("開示等請求の消去", office(CLOSED), final=irreversible_actions.DESTROYED),
     "print_erasure": Rule("消去証明の印刷", {role: ward(CLOSED) for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}),
 }

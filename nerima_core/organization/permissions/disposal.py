@@ -1,6 +1,6 @@
 """権限表の中身（廃棄）: the office draws the list up, departments keep what they need, the office's head decides."""
 
-from nerima_core.organization.permissions import finals
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import EDITS, Grant, Rule, Scope, own, ward
 from nerima_core.organization.roles import Role
 
@@ -42,7 +42,7 @@ DISPOSALS: dict[str, Rule] = {
         needs_reason=True,
         reverse="extend_retention",
     ),
-    "decide_disposal": Rule("廃棄の決定", {Role.HEAD: own(OPEN)}, final=finals.DESTROYED),
+    "decide_disposal": Rule("廃棄の決定", {Role.HEAD: own(OPEN)}, final=irreversible_actions.DESTROYED),
     "disposal_record": Rule("廃棄の記録の閲覧", _RECORD),
     "print_disposal": Rule("廃棄の記録の印刷", _RECORD),
 }

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import Any
 
-from nerima_core.organization.permissions.finals import Cause, Final
+from nerima_core.organization.permissions.irreversible_actions import Cause, Final
 from nerima_core.organization.roles import Role
 
 
@@ -60,7 +60,7 @@ class Rule:
     """One line of the table. An action that takes a POST, or has no page, has exactly one of:
 
     reverse  the action that leads back to the state before it; of an undo, the step itself
-    final    why none does, from `finals.Cause.because`: its page and its button say so
+    final    why none does, from `irreversible_actions.Cause.because`: its page and its button say so
     only     it changes no state
 
     `caution` is what its page says of a reverse that does not bring everything back.

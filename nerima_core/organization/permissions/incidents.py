@@ -1,6 +1,6 @@
 """権限表の中身（事故）: a department reports its own, the office completes; others do not see them."""
 
-from nerima_core.organization.permissions import finals
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import DEPARTMENT, EDITS, Grant, Rule, Scope, office, own, page, ward
 from nerima_core.organization.roles import Role
 
@@ -81,8 +81,8 @@ INCIDENTS: dict[str, Rule] = {
     "decide_publication": Rule("事故の公表方法の決定", office(OPEN, CLOSED), only=EDITS),
     "confirm_account": Rule("事故の対外説明の確定", office(OPEN, CLOSED), only=EDITS),
     "confirm_accounts": Rule("事故の対外説明の一括確定", office(OPEN, CLOSED), only=EDITS),
-    "publish_incident": Rule("事故の公表", office(OPEN, CLOSED), final=finals.PUBLISHED),
-    "publish_batch": Rule("事故の一括公表", office(OPEN, CLOSED), final=finals.PUBLISHED),
+    "publish_incident": Rule("事故の公表", office(OPEN, CLOSED), final=irreversible_actions.PUBLISHED),
+    "publish_batch": Rule("事故の一括公表", office(OPEN, CLOSED), final=irreversible_actions.PUBLISHED),
     "post_release": Rule(
         "プレスリリースの公表ページへの掲載", office(REPORTED, OPEN, CLOSED, CANCELLED), reverse="take_down_release"
     ),
@@ -107,9 +107,9 @@ INCIDENTS: dict[str, Rule] = {
     "complete_statement": Rule("書類の必要事項の入力", _PAPERS, only=EDITS),
     "redraft_section": Rule("書類の項目の再作成", _PAPERS, only=EDITS),
     "reread_statement": Rule("書類の文の読み直し", _PAPERS, only=EDITS),
-    "issue_statement": Rule("書類の発出", _PAPERS, final=finals.ISSUED),
+    "issue_statement": Rule("書類の発出", _PAPERS, final=irreversible_actions.ISSUED),
     "drop_statement": Rule(
-        "書類の取りやめ", _PAPERS, needs_reason=True, reverse="draft_statement", caution=finals.DROPPED
+        "書類の取りやめ", _PAPERS, needs_reason=True, reverse="draft_statement", caution=irreversible_actions.DROPPED
     ),
 }
 
@@ -118,10 +118,10 @@ _READ_SPREADS = {role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTE
 _ASKED = {role: Grant(Scope.ADDRESSED) for role in DEPARTMENT}
 _ASKED_WHILE_OPEN = {role: Grant(Scope.ADDRESSED, frozenset({OPEN})) for role in DEPARTMENT}
 INCIDENTS |= {
-    "open_spread": Rule("横展開の照会", office(OPEN), final=finals.SENT),
+    "open_spread": Rule("横展開の照会", office(OPEN), final=irreversible_actions.SENT),
     "spread_list": page("横展開の一覧", Role.OFFICE, Role.AUDITOR),
     "view_spread": Rule("横展開の照会の閲覧", _READ_SPREADS),
-    "remind_spread": Rule("横展開の督促", office(OPEN), final=finals.SENT),
+    "remind_spread": Rule("横展開の督促", office(OPEN), final=irreversible_actions.SENT),
     "close_spread": Rule("横展開の締切り", office(OPEN), reverse="reopen_spread"),
     "move_spread_due": Rule("横展開の回答期限の変更", office(OPEN), needs_reason=True, only=EDITS),
     "reopen_spread": Rule("横展開の締切りの取消し", office(CLOSED), needs_reason=True, reverse="close_spread"),

@@ -1,6 +1,6 @@
 """Rules for departments, people and reference data."""
 
-from nerima_core.organization.permissions import finals
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, page, ward
 from nerima_core.organization.roles import Role
 
@@ -42,9 +42,11 @@ REFERENCE = {
     "adopt_all_layouts": Rule("様式の一括採用", _LAYOUTS, reverse="undo_adoption"),
     "undo_adoption": Rule("様式の採用の取消し", _LAYOUTS, needs_reason=True, reverse="adopt_layout"),
     "create_own_letter": Rule("独自の通知書の追加", _LAYOUTS, reverse="end_own_letter"),
-    "end_own_letter": Rule("独自の通知書の使用の終了", _LAYOUTS, reverse="create_own_letter", caution=finals.DROPPED),
+    "end_own_letter": Rule(
+        "独自の通知書の使用の終了", _LAYOUTS, reverse="create_own_letter", caution=irreversible_actions.DROPPED
+    ),
     "store_file": Rule("ファイルの保管", {role: Grant() for role in [*STAFF, Role.SYSTEM]}, only=EDITS),
-    "send_reminders": Rule("継続の確認の通知", {Role.SYSTEM: ward()}, final=finals.SENT),
-    "discard_file": Rule("期限を経過したファイルの廃棄", {Role.SYSTEM: ward()}, final=finals.DESTROYED),
+    "send_reminders": Rule("継続の確認の通知", {Role.SYSTEM: ward()}, final=irreversible_actions.SENT),
+    "discard_file": Rule("期限を経過したファイルの廃棄", {Role.SYSTEM: ward()}, final=irreversible_actions.DESTROYED),
     "load_demo": Rule("見本データの取込み", {Role.SYSTEM: ward()}, final="見本のデータは削除できません。"),
 }

@@ -1,6 +1,6 @@
 """Rules for proposals and their records (案件, 記録票), inquiries and supervision."""
 
-from nerima_core.organization.permissions import finals
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, Scope, own, page, ward
 from nerima_core.organization.permissions.states import (
     ACCEPTED,
@@ -71,7 +71,7 @@ RECORDS = {
         {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward()},
         needs_reason=True,
         reverse="create_partner",
-        caution=finals.REMOVED,
+        caution=irreversible_actions.REMOVED,
     ),
     "edit_partner": Rule("相手方の編集", {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward()}, only=EDITS),
     # A part of create_partner and edit_partner. A partner's names and address hold for every department.
@@ -117,7 +117,7 @@ RECORDS = {
     "edit_paper": Rule("資料の編集", {**_WRITE_PAPER, Role.SYSTEM: ward(DRAFT)}, only=EDITS),
     "autosave_paper": Rule("資料の自動保存", _WRITE_PAPER, only=EDITS),
     "discard_paper_buffer": Rule("資料の一時保存の破棄", _WRITE_PAPER, only=EDITS),
-    "remove_paper": Rule("資料の削除", _WRITE_PAPER, reverse="create_paper", caution=finals.DROPPED),
+    "remove_paper": Rule("資料の削除", _WRITE_PAPER, reverse="create_paper", caution=irreversible_actions.DROPPED),
     "request_paper": Rule("資料の提出依頼", _council(*WAITING), reverse="cancel_paper_request"),
     "cancel_paper_request": Rule("資料の提出依頼の取消し", _council(*WAITING), reverse="request_paper"),
     "supplement_paper": Rule(
@@ -287,7 +287,7 @@ INQUIRIES = {
             Role.OFFICE: ward(SUBMITTED, *WAITING, *SETTLED, REJECTED),
             Role.IT: Grant(Scope.ONCE_SUBMITTED, frozenset([SUBMITTED, *WAITING, *SETTLED, REJECTED])),
         },
-        final=finals.SENT,
+        final=irreversible_actions.SENT,
     ),
     "view_inquiry": Rule("照会の閲覧", _SEE_INQUIRY, only=READS),
     "answer_inquiry": Rule(
@@ -298,10 +298,10 @@ INQUIRIES = {
             Role.OFFICE: ward("office"),
             Role.IT: Grant(Scope.TECHNICAL, frozenset({"it"})),
         },
-        final=finals.SENT,
+        final=irreversible_actions.SENT,
     ),
     # Only the side that asked may; the service knows which one that is.
-    "ask_again": Rule("再度の照会", _HAVE_A_HAND, final=finals.SENT),
+    "ask_again": Rule("再度の照会", _HAVE_A_HAND, final=irreversible_actions.SENT),
     "close_inquiry": Rule("照会の終了", _HAVE_A_HAND, reverse="reopen_inquiry"),
     "reopen_inquiry": Rule("照会の終了の取消し", _HAVE_A_HAND, needs_reason=True, reverse="close_inquiry"),
 }

@@ -1,8 +1,8 @@
 """権限表の中身（写しの作成）: originals open to the office and to the department that holds them, never to 監査."""
 
 from nerima_core.organization.permissions.disclosures import DECIDED, OPEN
-from nerima_core.organization.permissions.finals import Cause
 from nerima_core.organization.permissions.grants import EDITS, READS, Grant, Rule, Scope, own, ward
+from nerima_core.organization.permissions.irreversible_actions import Cause
 from nerima_core.organization.roles import Role
 
 _RUNNING = (OPEN, DECIDED)

@@ -1,6 +1,6 @@
 """Rules for activities (業務登録) and personal information files (個人情報ファイル)."""
 
-from nerima_core.organization.permissions import finals
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import (
     DEPARTMENT,
     EDITS,
@@ -260,9 +260,9 @@ FILES = {
     ),
     "count_personal_file": Rule("本人の数の記入", _COUNT_FILE, only=EDITS),
     "correct_file_count": Rule("本人の数の訂正", _COUNT_FILE, needs_reason=True, only=EDITS),
-    "publish_file_entry": Rule("個人情報ファイル簿への掲載", _PUBLISH_FILE, final=finals.PUBLISHED),
-    "publish_migrated_files": Rule("移行したファイルの一括公表", _PUBLISH_FILE, final=finals.PUBLISHED),
-    "correct_file_entry": Rule("個人情報ファイル簿の修正", _PUBLISH_FILE, final=finals.PUBLISHED),
+    "publish_file_entry": Rule("個人情報ファイル簿への掲載", _PUBLISH_FILE, final=irreversible_actions.PUBLISHED),
+    "publish_migrated_files": Rule("移行したファイルの一括公表", _PUBLISH_FILE, final=irreversible_actions.PUBLISHED),
+    "correct_file_entry": Rule("個人情報ファイル簿の修正", _PUBLISH_FILE, final=irreversible_actions.PUBLISHED),
     "remove_file_entry": Rule(
         "個人情報ファイル簿からの消除", _PUBLISH_FILE, needs_reason=True, reverse="correct_entry_days"
     ),

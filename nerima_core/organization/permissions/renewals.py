@@ -1,6 +1,6 @@
 """Rules for the yearly renewal of contracts (年度更新)."""
 
-from nerima_core.organization.permissions import finals
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import DEPARTMENT, READS, Rule, own, ward
 from nerima_core.organization.permissions.states import AWAITING_HEAD, DRAFT
 from nerima_core.organization.roles import Role
@@ -21,7 +21,7 @@ RENEWALS = {
         dict.fromkeys(DEPARTMENT, own(DRAFT, AWAITING_HEAD)),
         needs_reason=True,
         reverse="renew_contracts",
-        caution=finals.DROPPED,
+        caution=irreversible_actions.DROPPED,
     ),
     "undo_renewal": Rule(
         "年度更新の承認の取消し",

@@ -1,8 +1,8 @@
 """権限表の中身（運用状況）: the office writes and issues the report, an auditor reads it."""
 
-from nerima_core.organization.permissions import finals
-from nerima_core.organization.permissions.finals import Cause
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import DEPARTMENT, EDITS, Rule, own, page, ward
+from nerima_core.organization.permissions.irreversible_actions import Cause
 from nerima_core.organization.roles import Role
 
 _OFFICE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
@@ -34,7 +34,11 @@ REPORTS: dict[str, Rule] = {
     "view_commissionmatter": Rule("個人情報保護委員会対応の閲覧", _SEE),
     "record_matter": Rule("個人情報保護委員会対応の登録", _OFFICE, reverse="strike_out_matter"),
     "strike_out_matter": Rule(
-        "個人情報保護委員会対応の取消し", _OFFICE, needs_reason=True, reverse="record_matter", caution=finals.REMOVED
+        "個人情報保護委員会対応の取消し",
+        _OFFICE,
+        needs_reason=True,
+        reverse="record_matter",
+        caution=irreversible_actions.REMOVED,
     ),
     "edit_matter": Rule("個人情報保護委員会対応の編集", _OFFICE, only=EDITS),
     "answer_matter": Rule("委員会への回答の記入", _OFFICE, only=EDITS),

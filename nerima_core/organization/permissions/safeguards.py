@@ -1,6 +1,6 @@
 """Rules for the safeguards (安全管理措置): the office plans and reminds, each department records its own."""
 
-from nerima_core.organization.permissions import finals
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import DEPARTMENT, EDITS, Grant, Rule, office, own, page, ward
 from nerima_core.organization.permissions.states import DRAFT, SUBMITTED
 from nerima_core.organization.roles import Role
@@ -22,7 +22,7 @@ SAFEGUARDS: dict[str, Rule] = {
     "safeguard_report": Rule("定期報告の下書き", _READ_ALL),
     "print_safeguard_evidence": Rule("安全管理措置の実施記録の印刷", _READ),
     "plan_safeguards": Rule("安全管理措置の計画と期限", office(), only=EDITS),
-    "remind_safeguards": Rule("安全管理措置の督促", office(), final=finals.SENT),
+    "remind_safeguards": Rule("安全管理措置の督促", office(), final=irreversible_actions.SENT),
     "close_safeguards": Rule("安全管理措置の年度の締切り", office(), reverse="reopen_safeguards"),
     "reopen_safeguards": Rule("安全管理措置の締切りの取消し", office(), needs_reason=True, reverse="close_safeguards"),
     # The roster

@@ -1,8 +1,8 @@
 """Rules for sign-in settings and changes of access."""
 
-from nerima_core.organization.permissions import finals
-from nerima_core.organization.permissions.finals import Cause
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import EDITS, READS, Rule, page, ward
+from nerima_core.organization.permissions.irreversible_actions import Cause
 from nerima_core.organization.roles import Role
 
 # One's own sign-in; the names that begin with mfa_ are those by which django-allauth leads to its pages.
@@ -30,10 +30,10 @@ ACCESS_CHANGES = {
         "他人のパスワード・二段階認証の変更",
         {Role.ADMIN: ward(), Role.SYSTEM: ward()},
         needs_reason=True,
-        final=finals.REPLACED,
+        final=irreversible_actions.REPLACED,
     ),
     "compare_directory": Rule("認証基盤との照合", {Role.SYSTEM: ward()}, only=EDITS),
-    "issue_first_passwords": page("初期パスワードの一括発行", Role.ADMIN, final=finals.REPLACED),
+    "issue_first_passwords": page("初期パスワードの一括発行", Role.ADMIN, final=irreversible_actions.REPLACED),
     "request_access_change": Rule(
         "権限の変更の申請", {Role.ADMIN: ward()}, needs_reason=True, reverse="reject_access_change"
     ),

@@ -1,8 +1,8 @@
 """Rules for the yearly survey (状況調査)."""
 
-from nerima_core.organization.permissions import finals
-from nerima_core.organization.permissions.finals import Cause
+from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import EDITS, READS, Rule, own, page, ward
+from nerima_core.organization.permissions.irreversible_actions import Cause
 from nerima_core.organization.permissions.states import (
     DRAFT,
     SUBMITTED,
@@ -24,7 +24,7 @@ SURVEYS = {
         final=Cause.SENT.because("対象の課に通知されます。調査は、年度に1回に限られます。"),
     ),
     "refresh_survey": Rule("状況調査の対象の更新", _RUN_SURVEY, only=EDITS),
-    "remind_survey": Rule("状況調査の督促", _RUN_SURVEY, final=finals.SENT),
+    "remind_survey": Rule("状況調査の督促", _RUN_SURVEY, final=irreversible_actions.SENT),
     "close_survey": Rule("状況調査の締切り", _RUN_SURVEY, reverse="reopen_survey"),
     "move_survey_due": Rule("状況調査の回答期限の変更", _RUN_SURVEY, needs_reason=True, only=EDITS),
     "reopen_survey": Rule(

@@ -1,4 +1,4 @@
-"""Joins tagged PDFs of our own in a file, as `printing.gathering` does in memory."""
+"""Joins tagged PDFs of our own in a file, as `printing.tagged_pdf_merge` does in memory."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -9,10 +9,10 @@ from typing import IO
 import pikepdf
 from pikepdf import Array, Dictionary, Name
 
-from nerima_core.printing import batch, claims, gathering
-from nerima_core.printing.claims import Claims
+from nerima_core.printing import batch, tagged_pdf_merge, xmp_metadata
 from nerima_core.printing.long_volumes.fonts import SharedFonts
 from nerima_core.printing.long_volumes.object_file import Copier, ObjectFile
+from nerima_core.printing.xmp_metadata import Claims
 
 
 @dataclass
@@ -43,11 +43,11 @@ class Binder:
         with pikepdf.open(BytesIO(content)) as source:
             copier = Copier(source, self._file)
             yield copier
-            self._claims &= claims.of(source.Root.Metadata.read_bytes())
+            self._claims &= xmp_metadata.of(source.Root.Metadata.read_bytes())
             self._output_intents = self._output_intents or copier.include(source.Root.OutputIntents)
             self._fonts.take_from(copier)
             pages = [page.obj for page in source.pages]
-            gathering.shift_owners(pages, len(self._owners))
+            tagged_pdf_merge.shift_owners(pages, len(self._owners))
             for page in pages:
                 page.Parent = copier.reference(self._page_tree)
                 section.pages.append(copier.include(page))
@@ -64,7 +64,7 @@ class Binder:
     def finish(self, title: str, lines: Sequence[batch.Listed]) -> None:
         with pikepdf.new() as frame:
             copier = Copier(frame, self._file)
-            gathering.describe(frame, title, self._claims)
+            tagged_pdf_merge.describe(frame, title, self._claims)
             with frame.open_outline() as outline:
                 first_page = copier.reference(self.contents.pages[0])
                 outline.root.append(pikepdf.OutlineItem("目次", Array([first_page, Name.Fit])))

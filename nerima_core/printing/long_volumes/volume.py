@@ -9,14 +9,14 @@ import pikepdf
 
 from nerima_core.common import progress
 from nerima_core.printing import batch, pdf
-from nerima_core.printing.gathering import Gatherer
 from nerima_core.printing.long_volumes.binder import Binder
-from nerima_core.printing.stamping import stamp
+from nerima_core.printing.stamps import stamp
+from nerima_core.printing.tagged_pdf_merge import Gatherer
 
 SHEETS_AT_ONCE = 50
 LINES_AT_ONCE = 200  # of the contents
 
-PrintedSheet = tuple[batch.Entry, Path]
+PrintedSheet = tuple[batch.VolumeEntry, Path]
 
 
 def write(file: IO[bytes], sheets: Sequence[PrintedSheet], heading: batch.Heading) -> None:

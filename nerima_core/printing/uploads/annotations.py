@@ -8,7 +8,7 @@ from itertools import groupby
 import pikepdf
 from pikepdf import AnnotationFlag, Array, Dictionary, Matrix, Name, Object, String
 
-from nerima_core.printing.uploads import frames
+from nerima_core.printing.uploads import page_boxes
 from nerima_core.printing.uploads.layers import Layers, members
 
 _SECONDS = 30
@@ -35,7 +35,7 @@ def draw_annotations(pdf: pikepdf.Pdf, page: pikepdf.Page, layers: Layers) -> No
         else:
             forms.extend(filter(None, (_appearance(pdf, page, annotation) for annotation in group)))
     if forms:
-        frames.replace_content(pdf, page, [(frames.content_as_form(pdf, page), Matrix()), *forms])
+        page_boxes.replace_content(pdf, page, [(page_boxes.content_as_form(pdf, page), Matrix()), *forms])
     if "/Annots" in page.obj:
         page.obj.Annots = Array([pdf.make_indirect(_bare_link(pdf, link)) for link in shown if _is_plain_link(link)])
 
@@ -103,8 +103,8 @@ def _appearance(pdf: pikepdf.Pdf, page: pikepdf.Page, annotation: Object) -> tup
     form.Subtype = Name.Form
     if "/Resources" not in form:
         form.Resources = _fallback_resources(pdf, page)
-    place = frames.rectangle(annotation.Rect)
-    box = frames.rectangle(form.BBox)
+    place = page_boxes.rectangle(annotation.Rect)
+    box = page_boxes.rectangle(form.BBox)
     if "/Matrix" in form:
         box = Matrix(Array(form.Matrix.as_list())).transform(box)
     if not (box.width and box.height and place.width and place.height):
@@ -126,7 +126,7 @@ def _fallback_resources(pdf: pikepdf.Pdf, page: pikepdf.Page) -> Dictionary:
 
 
 def _drawn_by_poppler(pdf: pikepdf.Pdf, page: pikepdf.Page, annotations: list[Object]) -> tuple[Object, Matrix]:
-    area = frames.visible_area(page)
+    area = page_boxes.visible_area(page)
     source = BytesIO()
     with pikepdf.new() as alone:
         blank = alone.add_blank_page()
@@ -140,8 +140,8 @@ def _drawn_by_poppler(pdf: pikepdf.Pdf, page: pikepdf.Page, annotations: list[Ob
     command = ["pdftocairo", "-pdf", "-noshrink", "-nocenter", "-", "-"]
     result = subprocess.run(command, input=source.getvalue(), capture_output=True, check=True, timeout=_SECONDS)  # noqa: S603
     with pikepdf.open(BytesIO(result.stdout)) as drawn:
-        height = frames.visible_area(drawn.pages[0]).height
-        appearance = pdf.copy_foreign(frames.content_as_form(drawn, drawn.pages[0]))
+        height = page_boxes.visible_area(drawn.pages[0]).height
+        appearance = pdf.copy_foreign(page_boxes.content_as_form(drawn, drawn.pages[0]))
     return appearance, Matrix().translated(area.llx, area.ury - height)
 
 

@@ -7,7 +7,7 @@ from io import BytesIO
 import pikepdf
 from PIL import Image
 
-from nerima_core.printing.uploads import frames
+from nerima_core.printing.uploads import page_boxes
 from nerima_core.printing.uploads.layers import members
 
 # In points, on the page as it is read.
@@ -25,7 +25,7 @@ _SECONDS = 120
 def make_room(pdf: pikepdf.Pdf, content: bytes) -> None:
     """Change `pdf`, which was opened from `content`, in place."""
     for page, picture in zip(pdf.pages, _pictures(content, len(pdf.pages)), strict=True):
-        area = frames.visible_area(page)
+        area = page_boxes.visible_area(page)
         height = area.width if page.rotation % 180 else area.height
         if _has_ink_under_stamps(picture, picture.height / height):
             _shrink(pdf, page, max(_SMALLEST_SCALE, 1 - 2 * _TOP / height))
@@ -56,10 +56,10 @@ def _has_ink_under_stamps(picture: Image.Image, pixels_a_point: float) -> bool:
 
 
 def _shrink(pdf: pikepdf.Pdf, page: pikepdf.Page, scale: float) -> None:
-    area = frames.visible_area(page)
+    area = page_boxes.visible_area(page)
     middle_x = area.llx + area.width / 2
     middle_y = area.lly + area.height / 2
     matrix = pikepdf.Matrix().translated(middle_x, middle_y).scaled(scale, scale).translated(-middle_x, -middle_y)
-    frames.replace_content(pdf, page, [(frames.content_as_form(pdf, page), matrix)])
+    page_boxes.replace_content(pdf, page, [(page_boxes.content_as_form(pdf, page), matrix)])
     for link in members(page.obj.get("/Annots")):
-        link.Rect = matrix.transform(frames.rectangle(link.Rect)).as_array()
+        link.Rect = matrix.transform(page_boxes.rectangle(link.Rect)).as_array()

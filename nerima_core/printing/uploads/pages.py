@@ -8,8 +8,8 @@ from typing import NamedTuple
 import pikepdf
 
 from nerima_core.history.errors import DomainError
-from nerima_core.printing import caching
-from nerima_core.printing.uploads import frames, margins
+from nerima_core.printing import pdf_cache
+from nerima_core.printing.uploads import margins, page_boxes
 from nerima_core.printing.uploads.annotations import draw_annotations
 from nerima_core.printing.uploads.layers import BrowserLayers, LayerFilter, Layers
 
@@ -45,7 +45,7 @@ def as_shown(content: bytes, reading: type[Layers] = BrowserLayers) -> ShownPage
             draw_annotations(source, page, layers)
             if layer_filter.apply(page):
                 with_hidden_layer.append(number)
-            page.obj.CropBox = frames.visible_area(page).as_array()
+            page.obj.CropBox = page_boxes.visible_area(page).as_array()
             for key in set(page.obj.keys()) - _PAGE_KEYS - _CONTENT_KEYS:
                 del page.obj[key]
         shown.pages.extend(source.pages)
@@ -63,14 +63,14 @@ def for_packet(name: str, content: bytes, *, is_stamped: bool) -> bytes:
             margins.make_room(pdf, shown)
             return to_bytes(pdf)
 
-    key = caching.key_of(["upload", sha256(content).hexdigest(), str(is_stamped)])
-    prepared = caching.find(key)
+    key = pdf_cache.key_of(["upload", sha256(content).hexdigest(), str(is_stamped)])
+    prepared = pdf_cache.find(key)
     if prepared is None:
         try:
             prepared = prepare()
         except _UNREADABLE as error:
             raise DomainError(f"「{name}」のPDFを読み込めません。PDFを作成し直して、差し替えてください。") from error
-        caching.keep(key, prepared)
+        pdf_cache.keep(key, prepared)
     return prepared
 
 

@@ -80,7 +80,7 @@ class Cell:
 
 
 @dataclass
-class Row:
+class WordTableRow:
     cells: list[Cell]
     is_header: bool = False
     is_whole: bool = False
@@ -92,7 +92,7 @@ class Table(Block):
     """`frame`: the width of the outer line; `padding`: (above and below, beside) the text of every cell."""
 
     widths: list[float] = field(default_factory=list)
-    rows: list[Row] = field(default_factory=list)
+    rows: list[WordTableRow] = field(default_factory=list)
     is_ruled: bool = False
     frame: float = 0
     padding: tuple[float, float] = (0, 0)

@@ -7,7 +7,7 @@ from nerima_core.printing.pdf import Pictures
 from nerima_core.printing.word.blank import LANGUAGE, TEXT_WIDTH, new_document
 from nerima_core.printing.word.cascade import Node, styled, writable
 from nerima_core.printing.word.flow import blocks_of
-from nerima_core.printing.word.writing import Writer
+from nerima_core.printing.word.writer import Writer
 
 _LONGEST_PROPERTY = 255
 

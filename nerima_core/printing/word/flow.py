@@ -5,7 +5,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from nerima_core.printing.word import grid
-from nerima_core.printing.word.blocks import Block, Cell, Paragraph, Picture, Row, Run, Table, height_of
+from nerima_core.printing.word.blocks import Block, Cell, Paragraph, Picture, Run, Table, WordTableRow, height_of
 from nerima_core.printing.word.cascade import MM, SIDES, Node, points
 from nerima_core.printing.word.inline import font_of, paragraph_of
 
@@ -173,7 +173,7 @@ def _table(node: Node, room: Room) -> list[Block]:
         padding=(cells[-1].length("padding-top"), beside),
     )
     for row in rows:
-        made = Row([], row.is_header)
+        made = WordTableRow([], row.is_header)
         for slot in row.slots:
             start, end = edges.index(slot.start), edges.index(slot.end)
             width = sum(widths[start:end]) - 2 * beside

@@ -18,7 +18,7 @@ logger = logging.getLogger("signin.ldap.comparison")
 INTERVAL = 5 * 60
 
 
-def state_of(entries: Sequence[directory.Entry]) -> DirectoryState:
+def state_of(entries: Sequence[directory.DirectoryAccount]) -> DirectoryState:
     """An entry that was moved out of the base, renamed or deleted is missing alike."""
     if not entries:
         return DirectoryState.MISSING

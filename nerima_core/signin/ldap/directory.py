@@ -38,7 +38,7 @@ class EmptyBase(Unavailable):
 
 
 @dataclass(frozen=True)
-class Entry:
+class DirectoryAccount:
     """An account of the directory."""
 
     dn: str
@@ -65,14 +65,14 @@ def setting_faults() -> list[str]:
     return faults
 
 
-def find(username: str) -> list[Entry]:
+def find(username: str) -> list[DirectoryAccount]:
     """The accounts of this name. Raises Unavailable."""
     return find_each([username])[username]
 
 
-def find_each(usernames: Sequence[str]) -> dict[str, list[Entry]]:
+def find_each(usernames: Sequence[str]) -> dict[str, list[DirectoryAccount]]:
     """Search for each name as a sign-in does, since only the server knows which spellings match. Raises Unavailable."""
-    found: dict[str, list[Entry]] = {}
+    found: dict[str, list[DirectoryAccount]] = {}
     for start in range(0, len(usernames), _NAMES_A_CONNECTION):
         found |= _ask(partial(_search_each, usernames=usernames[start : start + _NAMES_A_CONNECTION]))
     return found
@@ -83,7 +83,7 @@ def has_accounts(usernames: Sequence[str] = (), *, url: str = "") -> bool:
     return _ask(lambda server: _holds_any(_as_reader(server), usernames), url)
 
 
-def refusal(entry: Entry, password: str) -> str | None:
+def refusal(entry: DirectoryAccount, password: str) -> str | None:
     """None if the password is accepted, else Active Directory's `data` code or "". Raises Unavailable."""
     if entry.is_disabled or not password:  # without a password LDAP binds anybody, anonymously
         return ""
@@ -95,7 +95,7 @@ def _as_reader(server: Any) -> Any:
     return server
 
 
-def _search_each(server: Any, usernames: Sequence[str]) -> dict[str, list[Entry]]:
+def _search_each(server: Any, usernames: Sequence[str]) -> dict[str, list[DirectoryAccount]]:
     reader = _as_reader(server)
     found = {name: _search(reader, [name]) for name in usernames}
     if not any(found.values()) and not _holds_any(reader):
@@ -112,14 +112,14 @@ def _holds_any(server: Any, usernames: Sequence[str] = ()) -> bool:
         return True
 
 
-def _search(server: Any, usernames: Sequence[str], limit: int = 0) -> list[Entry]:
+def _search(server: Any, usernames: Sequence[str], limit: int = 0) -> list[DirectoryAccount]:
     import ldap  # an optional extra
     from ldap.filter import escape_filter_chars
 
     values = [escape_filter_chars(name) for name in usernames] or ["*"]
     query = "".join(f"({settings.LDAP_USERNAME_ATTRIBUTE}={value})" for value in values)
     search = server.search(settings.LDAP_BASE_DN, ldap.SCOPE_SUBTREE, f"(|{query})", [_FLAGS, _EXPIRES, _CLASSES])
-    entries: list[Entry] = []
+    entries: list[DirectoryAccount] = []
     while not 0 < limit <= len(entries) and (found := server.result(search, all=0)[1]):
         # A result without a name is a referral to another server, which is not followed.
         entries += [_entry(dn, row) for dn, row in found if dn and _is_account(row)]
@@ -131,14 +131,14 @@ def _is_account(attributes: dict[str, list[bytes]]) -> bool:
     return b"posixaccount" in classes or not classes & _NO_PERSONS  # a Unix account may be its own group
 
 
-def _entry(dn: str, attributes: dict[str, list[bytes]]) -> Entry:
+def _entry(dn: str, attributes: dict[str, list[bytes]]) -> DirectoryAccount:
     flags = int(attributes.get(_FLAGS, [b"0"])[0])
     expires = int(attributes.get(_EXPIRES, [b"0"])[0])
     is_expired = expires > 0 and expires / 10**7 - _SECONDS_FROM_1601_TO_1970 < time()
     is_named_by_windows = settings.LDAP_USERNAME_ATTRIBUTE.lower() in ("samaccountname", "userprincipalname")
     is_active_directory = is_named_by_windows or b"user" in attributes.get(_CLASSES, [])
     hides_flags = is_active_directory and _FLAGS not in attributes
-    return Entry(dn, is_disabled=bool(flags & _DISABLED), is_expired=is_expired, hides_flags=hides_flags)
+    return DirectoryAccount(dn, is_disabled=bool(flags & _DISABLED), is_expired=is_expired, hides_flags=hides_flags)
 
 
 def _bind(server: Any, dn: str, password: str) -> str | None:

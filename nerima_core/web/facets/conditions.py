@@ -21,7 +21,7 @@ from django.http import QueryDict
 from nerima_core.common import wareki
 from nerima_core.common.fields import MAX_TYPED
 from nerima_core.common.text import search_key, spellings
-from nerima_core.web.columns import Kind
+from nerima_core.web.columns import ColumnKind
 from nerima_core.web.facets.definitions import DAYS, EMPTY, FILLED, Facet, as_day
 
 PREFIX = "f."
@@ -70,7 +70,7 @@ class Condition:
         if self.facet.kind in DAYS:
             years = ((date(int(one), 4, 1), date(int(one) + 1, 3, 31)) for one in self.tokens)
             return reduce(or_, (Q((f"{name}__range", days)) for days in years), Q())
-        values = [one == "1" for one in self.tokens] if self.facet.kind is Kind.YES_NO else self.tokens
+        values = [one == "1" for one in self.tokens] if self.facet.kind is ColumnKind.YES_NO else self.tokens
         return Q((f"{name}__in", values)) if values else Q()
 
     def holds(self, value: Any) -> bool:
@@ -120,7 +120,7 @@ def read_condition(facet: Facet, query: QueryDict) -> Condition:
     """Raises Unreadable."""
     values, has, start, end, empty = ([one for one in query.getlist(n) if one] for n in names_of(facet.column.name))
     words = " ".join(has).split()
-    is_wordy = facet.kind in (Kind.TEXT, Kind.LONG_TEXT, Kind.CHOICE) and not facet.labels
+    is_wordy = facet.kind in (ColumnKind.TEXT, ColumnKind.LONG_TEXT, ColumnKind.CHOICE) and not facet.labels
     if (words and not is_wordy) or set(empty) - {"0", "1"} or any("\0" in one for one in (*values, *words)):
         raise Unreadable("この項目には使用できない条件です。")
     if len(values) > _MOST_VALUES or len(" ".join(words)) > _LONGEST:
@@ -135,7 +135,7 @@ def read_condition(facet: Facet, query: QueryDict) -> Condition:
 
 def _tokens_for(facet: Facet, value: str) -> list[str]:
     """A choice is named by its stored code or by its label."""
-    if value in facet.labels or facet.kind is not Kind.CHOICE:
+    if value in facet.labels or facet.kind is not ColumnKind.CHOICE:
         return [value]
     typed = unicodedata.normalize("NFKC", value)
     named = [token for token, label in facet.labels.items() if token and unicodedata.normalize("NFKC", label) == typed]
@@ -143,14 +143,16 @@ def _tokens_for(facet: Facet, value: str) -> list[str]:
 
 
 def _checked(facet: Facet, token: str) -> str:
-    if facet.kind is Kind.NUMBER:
+    if facet.kind is ColumnKind.NUMBER:
         return str(_number(token))
     if facet.kind in DAYS:
         is_known = bool(_YEAR.fullmatch(token))
     elif facet.column.has_only_choices:
         is_known = token in facet.labels
     else:
-        is_known = token in facet.labels or (facet.is_text and facet.kind not in (Kind.YES_NO, Kind.LONG_TEXT))
+        is_known = token in facet.labels or (
+            facet.is_text and facet.kind not in (ColumnKind.YES_NO, ColumnKind.LONG_TEXT)
+        )
     if not is_known:
         raise Unreadable("選択肢にない値です。")
     return token
@@ -158,7 +160,7 @@ def _checked(facet: Facet, token: str) -> str:
 
 def _limit(facet: Facet, text: str, side: int) -> Any:
     """A month or a 年度 begins a range with its first day, and ends one with its last."""
-    if facet.kind is Kind.NUMBER:
+    if facet.kind is ColumnKind.NUMBER:
         return _number(text)
     if facet.kind not in DAYS:
         raise Unreadable("この項目には、範囲を指定できません。")

@@ -17,14 +17,14 @@ from django.utils import timezone
 from nerima_core.common import fiscal_year
 from nerima_core.common.fields import PartialDateField, StartTransform
 from nerima_core.common.wareki import FIRST_DAY, PartialDate
+from nerima_core.history.optional_encryption import Sealable
 from nerima_core.history.sealed import SealedField
-from nerima_core.history.sealed_rows import Sealable
 from nerima_core.organization.department_names import full_name_of
 from nerima_core.organization.models import Department
-from nerima_core.web.columns import DATE, NUMBER, Column, Kind
+from nerima_core.web.columns import DATE, NUMBER, Column, ColumnKind
 
 EMPTY, FILLED = "", "\n"  # tokens that no value has
-DAYS = (Kind.DATE, Kind.YEAR)
+DAYS = (ColumnKind.DATE, ColumnKind.YEAR)
 _FEW = 15  # different texts that are offered to choose from
 _SHORT = 100  # characters of a text that a link can carry
 _NAMES = ("name", "short_name")
@@ -41,7 +41,7 @@ class Facet:
     """
 
     column: Column
-    kind: Kind
+    kind: ColumnKind
     expression: Any = None
     order: Any = None
     labels: Mapping[str, str] = field(default_factory=dict)
@@ -53,7 +53,7 @@ class Facet:
             return EMPTY
         if self.kind in DAYS:
             return str(fiscal_year.of(as_day(value)))
-        return FILLED if self.kind is Kind.LONG_TEXT else _token(value)
+        return FILLED if self.kind is ColumnKind.LONG_TEXT else _token(value)
 
     def tokens(self, value: object) -> list[str]:
         """Return every group that `value` is counted in."""
@@ -74,7 +74,7 @@ class Facet:
     def shown(self, value: Any) -> Any:
         """The cell of a column that has nothing but its expression."""
         token = self.token(value)
-        return self.label(token) if token in self.labels or (token and self.kind is Kind.YEAR) else value
+        return self.label(token) if token in self.labels or (token and self.kind is ColumnKind.YEAR) else value
 
 
 def as_day(value: date) -> date:
@@ -123,13 +123,13 @@ def department_in(model: Any, value: str) -> str:
 def _derived(column: Column, value: str, rows: Any) -> Facet | None:
     *path, name = value.split(".")
     if name == "full_name" and (department := department_in(rows.model, value)):
-        return _typed(column, full_name_of(department), rows, Kind.CHOICE)
+        return _typed(column, full_name_of(department), rows, ColumnKind.CHOICE)
     if name.startswith("get_") and name.endswith("_display"):
         name = name.removeprefix("get_").removesuffix("_display")
     found = _field_at(rows.model, (*path, name))
     if value not in rows.query.annotations and (found is None or found.is_relation):
         return None
-    return _typed(column, F("__".join([*path, name])), rows, Kind.CHOICE if path and name in _NAMES else None)
+    return _typed(column, F("__".join([*path, name])), rows, ColumnKind.CHOICE if path and name in _NAMES else None)
 
 
 @cache
@@ -147,7 +147,7 @@ def _field_at(model: Any, path: tuple[str, ...]) -> Any:
     return found
 
 
-def _typed(column: Column, expression: Any, rows: QuerySet[Any], kind: Kind | None = None) -> Facet | None:
+def _typed(column: Column, expression: Any, rows: QuerySet[Any], kind: ColumnKind | None = None) -> Facet | None:
     resolved = expression.resolve_expression(rows.query.chain())
     output = resolved.output_field
     if resolved.contains_aggregate or isinstance(output, SealedField | Sealable):
@@ -165,7 +165,7 @@ def _typed(column: Column, expression: Any, rows: QuerySet[Any], kind: Kind | No
     kind, is_text = column.kind or kind or found, isinstance(output, models.CharField | models.TextField)
     if column.is_multiple:
         order = Case(*(When(Contains(order, json.dumps(code)), then=at) for at, code in enumerate(choices)))
-    elif choices and kind is Kind.CHOICE:
+    elif choices and kind is ColumnKind.CHOICE:
         places = [When(Exact(order, code), then=at) for at, code in enumerate(choices) if code not in (None, "")]
         order = Case(*places)
     elif is_text:
@@ -173,31 +173,35 @@ def _typed(column: Column, expression: Any, rows: QuerySet[Any], kind: Kind | No
     return Facet(column, kind, expression, order, _labels(choices, kind), is_text)
 
 
-def _kind_of_field(output: Any, choices: Mapping[Any, Any]) -> Kind | None:
+def _kind_of_field(output: Any, choices: Mapping[Any, Any]) -> ColumnKind | None:
     if isinstance(output, models.BooleanField):
-        return Kind.YES_NO
+        return ColumnKind.YES_NO
     if set(choices) - {None, ""}:  # a label for the empty cell alone makes no choice
-        return Kind.CHOICE
+        return ColumnKind.CHOICE
     if isinstance(output, models.DateField | type(StartTransform.output_field)):
-        return Kind.DATE
-    kinds = {models.IntegerField: Kind.NUMBER, models.CharField: Kind.TEXT, models.TextField: Kind.LONG_TEXT}
+        return ColumnKind.DATE
+    kinds = {
+        models.IntegerField: ColumnKind.NUMBER,
+        models.CharField: ColumnKind.TEXT,
+        models.TextField: ColumnKind.LONG_TEXT,
+    }
     return next((kind for base, kind in kinds.items() if isinstance(output, base)), None)
 
 
-def _kind_of_values(column: Column, values: Sequence[Any]) -> Kind:
+def _kind_of_values(column: Column, values: Sequence[Any]) -> ColumnKind:
     if not values:
-        return {DATE: Kind.DATE, NUMBER: Kind.NUMBER}.get(column.css, Kind.TEXT)
-    for base, kind in ((bool, Kind.YES_NO), (int, Kind.NUMBER), (date, Kind.DATE)):
+        return {DATE: ColumnKind.DATE, NUMBER: ColumnKind.NUMBER}.get(column.css, ColumnKind.TEXT)
+    for base, kind in ((bool, ColumnKind.YES_NO), (int, ColumnKind.NUMBER), (date, ColumnKind.DATE)):
         if all(isinstance(one, base) for one in values):
             return kind
     texts = set(map(str, values))
     if any(len(text) > _SHORT or "\n" in text for text in texts):
-        return Kind.LONG_TEXT
-    return Kind.CHOICE if len(texts) <= _FEW and not column.link else Kind.TEXT
+        return ColumnKind.LONG_TEXT
+    return ColumnKind.CHOICE if len(texts) <= _FEW and not column.link else ColumnKind.TEXT
 
 
-def _labels(choices: Mapping[Any, Any], kind: Kind) -> dict[str, str]:
-    usual = {"1": "あり", "0": "なし"} if kind is Kind.YES_NO else {}
+def _labels(choices: Mapping[Any, Any], kind: ColumnKind) -> dict[str, str]:
+    usual = {"1": "あり", "0": "なし"} if kind is ColumnKind.YES_NO else {}
     return usual | {EMPTY if code is None else _token(code): str(label) for code, label in choices.items()}
 
 

@@ -4,12 +4,12 @@ from collections.abc import Sequence
 
 from django.http import QueryDict
 
-from nerima_core.common import choosing
+from nerima_core.common import column_selection
 from nerima_core.web.columns import Column
 from nerima_core.web.facets.conditions import PREFIX, column_in, names_of
 from nerima_core.web.facets.queries import SORT, TALLY
 
-_NAMING = (SORT, TALLY, choosing.NAME)  # the parameters whose values are columns
+_NAMING = (SORT, TALLY, column_selection.NAME)  # the parameters whose values are columns
 
 
 def with_present_names(params: QueryDict, columns: Sequence[Column]) -> QueryDict:

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from typing import Any
 from urllib.parse import quote_plus, urlencode
 
-from nerima_core.web.columns import Kind
+from nerima_core.web.columns import ColumnKind
 from nerima_core.web.facets.conditions import PREFIX, names_of
 from nerima_core.web.facets.definitions import DAYS, EMPTY, FILLED, Facet
 from nerima_core.web.facets.queries import PICK, SORT, TALLY, ListQuery
@@ -13,7 +13,7 @@ from nerima_core.web.facets.queries import PICK, SORT, TALLY, ListQuery
 APPLY = "apply"
 _PASSING = ("page", "older", "newer", "export", "items", PICK, APPLY)
 _MOST_GROUPS, _MOST_OPTIONS = 50, 300
-_RANGES = {Kind.DATE: ("から", "まで"), Kind.NUMBER: ("以上", "以下")}
+_RANGES = {ColumnKind.DATE: ("から", "まで"), ColumnKind.NUMBER: ("以上", "以下")}
 
 
 def context_of(query: ListQuery) -> dict[str, Any]:
@@ -77,7 +77,7 @@ def _parameter(facet: Facet, token: str) -> tuple[str, str]:
 
 def _in_order(facet: Facet, counts: Counter[str]) -> list[str]:
     """Years and numbers from the highest, anything else the most frequent first; the empty group last."""
-    is_numeric = facet.kind in (*DAYS, Kind.NUMBER)
+    is_numeric = facet.kind in (*DAYS, ColumnKind.NUMBER)
     filled = sorted(set(counts) - {EMPTY}, key=lambda token: (-(int(token) if is_numeric else counts[token]), token))
     return filled + [EMPTY] * (EMPTY in counts)
 
@@ -98,7 +98,7 @@ def _tally(query: ListQuery, name: str) -> dict[str, Any]:
     ]
     rest = tokens[_MOST_GROUPS:]
     return {
-        "label": f"{facet.column.condition_label}{'の年度' if facet.kind is Kind.DATE else ''}別",
+        "label": f"{facet.column.condition_label}{'の年度' if facet.kind is ColumnKind.DATE else ''}別",
         "groups": groups,
         "rest": rest and {"kinds": len(rest), "count": sum(counts[token] for token in rest)},
         "total": query.result().count() if facet.column.is_multiple else counts.total(),
@@ -134,21 +134,23 @@ def _picker(query: ListQuery) -> dict[str, Any]:
 def _fields(query: ListQuery, name: str) -> dict[str, Any]:
     facet, params = query.facet(name), query.params
     _, has, start, end, _ = names_of(name)
-    is_listed = facet.kind in (Kind.CHOICE, Kind.YES_NO, *DAYS)
+    is_listed = facet.kind in (ColumnKind.CHOICE, ColumnKind.YES_NO, *DAYS)
     counts = query.counts(name, without_own=True) if is_listed else None
     chosen = query.conditions[name].tokens if name in query.conditions else ()
     tokens = [*facet.labels, *_in_order(facet, counts or Counter())[:_MOST_OPTIONS], *chosen]
-    if facet.kind is Kind.CHOICE and not facet.labels:
+    if facet.kind is ColumnKind.CHOICE and not facet.labels:
         tokens.sort(key=lambda token: (token == EMPTY, token))
-    tokens += [one for one in (FILLED, EMPTY) if not is_listed or facet.kind is Kind.DATE or _is_set(query, facet, one)]
+    tokens += [
+        one for one in (FILLED, EMPTY) if not is_listed or facet.kind is ColumnKind.DATE or _is_set(query, facet, one)
+    ]
     inputs = list(zip((start, end), _RANGES.get(facet.kind, ()), strict=False))
-    if facet.kind in (Kind.TEXT, Kind.LONG_TEXT) or params.get(has):
+    if facet.kind in (ColumnKind.TEXT, ColumnKind.LONG_TEXT) or params.get(has):
         inputs.append((has, "を含む"))
     return {
         "label": facet.column.condition_label,
         "is_set": name in query.conditions,
         "error": query.errors.get(name, ""),
-        "is_date": facet.kind is Kind.DATE,
+        "is_date": facet.kind is ColumnKind.DATE,
         "inputs": [(key, params.get(key, ""), words) for key, words in inputs],
         "options": [
             (*_parameter(facet, token), facet.label(token), _is_set(query, facet, token), _count(counts, token))

@@ -11,9 +11,9 @@ from django.db.models.functions import Cast, Concat, StrIndex
 from django.http import QueryDict
 from django.utils.functional import cached_property
 
-from nerima_core.common import choosing
+from nerima_core.common import column_selection
 from nerima_core.common.text import search_key
-from nerima_core.web.columns import Column, Kind
+from nerima_core.web.columns import Column, ColumnKind
 from nerima_core.web.facets.conditions import PREFIX, Condition, Unreadable, column_in, names_of, read_condition
 from nerima_core.web.facets.definitions import Facet, computed_facet, holds_encrypted, plain, stored_facet
 
@@ -173,7 +173,7 @@ class ListQuery:
     @cached_property
     def shown(self) -> list[Column]:
         """The usual columns and the extra ones that are chosen; without a choice, those that sort or still vary."""
-        wanted = set(self.params.getlist(choosing.NAME))
+        wanted = set(self.params.getlist(column_selection.NAME))
         if not any(column.name in wanted for column in self.columns):
             wanted = {self.sorted_by, *(name for name, one in self.conditions.items() if not _is_one_value(one))}
         return [column for column in self.columns if not column.is_extra or column.name in wanted]
@@ -197,7 +197,7 @@ class ListQuery:
 def _is_one_value(condition: Condition) -> bool:
     if condition.facet.column.is_multiple:
         return False
-    is_exact = condition.facet.kind in (Kind.CHOICE, Kind.YES_NO, Kind.YEAR) and not condition.words
+    is_exact = condition.facet.kind in (ColumnKind.CHOICE, ColumnKind.YES_NO, ColumnKind.YEAR) and not condition.words
     return is_exact and len(condition.tokens) + len(condition.blanks) == 1
 
 

@@ -16,7 +16,7 @@ from nerima_core.web.tasks.sources import Task, TaskSource, row_of
 HEAD_DAYS = 3  # before a legal deadline, or on the last open day before that
 
 
-class Kind(Enum):
+class AlertKind(Enum):
     """One notice each, under this heading."""
 
     LEGAL = "法定の期限のお知らせ"
@@ -37,10 +37,10 @@ class Alert:
     is_for_head: bool = False
 
     @property
-    def kind(self) -> Kind:
+    def kind(self) -> AlertKind:
         if self.deadline is None:
-            return Kind.ARRIVAL
-        return Kind.LEGAL if self.source.is_legal else Kind.DEADLINE
+            return AlertKind.ARRIVAL
+        return AlertKind.LEGAL if self.source.is_legal else AlertKind.DEADLINE
 
     @property
     def subject(self) -> str:

@@ -11,25 +11,25 @@ from django.db.models import Count, Model, OuterRef, Q, QuerySet, Subquery, Valu
 
 from nerima_core.common import municipality
 from nerima_core.history.casekeys import CaseKey
-from nerima_core.history.memo import Memo, Probes
 from nerima_core.history.rechecks.results import RecheckResult
+from nerima_core.history.result_cache import Probes, ResultCache
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.tasks.arrivals import last_written, local_day
 from nerima_core.web.tasks.keys import case_key_of
 from nerima_core.web.tasks.registry import sources_for
 from nerima_core.web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource, row_of
+from nerima_core.web.tasks.start_dates import last_written, local_day
 
 # A key has no history, but its erasure is also written to its case, which outdates the kept tasks.
 # A recheck's result only says which rows need no comparison.
 IGNORED_TABLES = [CaseKey._meta.db_table, RecheckResult._meta.db_table]
-_MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(ignoring=IGNORED_TABLES, room=USERS_A_DAY))
-_TOTALS: Memo[dict[Hashable, int]] = Memo(room=USERS_A_DAY)
+_MEMOS: dict[str, ResultCache[Any]] = defaultdict(lambda: ResultCache(ignoring=IGNORED_TABLES, room=USERS_A_DAY))
+_TOTALS: ResultCache[dict[Hashable, int]] = ResultCache(room=USERS_A_DAY)
 _ANSWERS = Probes(room=USERS_A_DAY)
 
 
 @dataclass(frozen=True)
-class Found:
+class OpenTasks:
     """What waits in one source. There may be thousands, so only a computed source has its `items` at hand."""
 
     source: TaskSource
@@ -106,7 +106,7 @@ def _since(source: TaskSource, row: Model | None, task: Task) -> date | None:
     return local_day(arose_at)
 
 
-def find(sources: Iterable[TaskSource], *, ahead: bool = False) -> list[Found]:
+def find(sources: Iterable[TaskSource], *, ahead: bool = False) -> list[OpenTasks]:
     """Those of `sources` in which something waits. `ahead`: with the items that are as yet only in the calendar."""
     sources = list(sources)
     left = {source for its in open_by_module(sources).values() for source in its}
@@ -139,24 +139,26 @@ def _probe(kind: type, options: tuple[tuple[str, object], ...], day: date, town:
     return source.probe()
 
 
-def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = None) -> list[Found]:
+def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = None) -> list[OpenTasks]:
     """As `find`, of sources that are known to be open. Under a `key` their counts are kept: most edits change none."""
     own = {source: cache(source.own_rows) for source in sources}
     count = partial(_count, [source for source in sources if source.has_rows], own)
     totals = _TOTALS.get(key, count, sources[0].shared("trail", dict)) if key else count()
     found = [
-        _computed(source, own[source], ahead) if source.is_computed else Found(source, own[source], totals[source.key])
+        _computed(source, own[source], ahead)
+        if source.is_computed
+        else OpenTasks(source, own[source], totals[source.key])
         for source in sources
         if totals.get(source.key) or not source.has_rows
     ]
     return [one for one in found if one.total]
 
 
-def find_blocked(sources: list[TaskSource]) -> list[Found]:
+def find_blocked(sources: list[TaskSource]) -> list[OpenTasks]:
     """Return those of `sources` in which something waits for an account."""
     rows = {source: cache(source.blocked_rows) for group in open_by_module(sources).values() for source in group}
     totals = _count(list(rows), rows)
-    return [Found(source, rows[source], totals[source.key]) for source in rows if totals.get(source.key)]
+    return [OpenTasks(source, rows[source], totals[source.key]) for source in rows if totals.get(source.key)]
 
 
 def _count(sources: list[TaskSource], own: Mapping[TaskSource, Callable[[], QuerySet]]) -> dict[Hashable, int]:
@@ -169,13 +171,13 @@ def _count(sources: list[TaskSource], own: Mapping[TaskSource, Callable[[], Quer
     return {sources[row["nth"]].key: row["total"] for row in rows}
 
 
-def _computed(source: TaskSource, rows: Callable[[], QuerySet], ahead: bool) -> Found:
+def _computed(source: TaskSource, rows: Callable[[], QuerySet], ahead: bool) -> OpenTasks:
     read = partial(_kept, source, "items", lambda: source.read(_with_arrival(source, rows())))
     # Sources of one memo share them. They are of one group, so the first has told the home's memo what was read.
     items = source.shared(f"items of {source.memo}", read) if source.memo else read()
     if not (ahead and source.calendar):
         items = [item for item in items if source.is_pressing(item)]
-    return Found(source, rows, len(items), items)
+    return OpenTasks(source, rows, len(items), items)
 
 
 def _kept[T](source: TaskSource, purpose: Hashable, read: Callable[[], T]) -> T:

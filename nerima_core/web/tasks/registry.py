@@ -12,8 +12,8 @@ from nerima_core.common import municipality
 from nerima_core.organization.models import User
 from nerima_core.organization.permissions import RULES
 from nerima_core.web.menu import PAGES
+from nerima_core.web.tasks.fallback_assignees import with_fallback
 from nerima_core.web.tasks.sources import TaskSource
-from nerima_core.web.tasks.unattended import with_fallback
 
 _SOURCES: list[tuple[type[TaskSource], dict[str, Any]]] = []
 

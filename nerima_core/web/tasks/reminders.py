@@ -10,14 +10,14 @@ from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common import failures, municipality
+from nerima_core.common import error_isolation, municipality
 from nerima_core.history.models import TrackedModel
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import Notice, Reminder
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role, User
-from nerima_core.web.tasks.alerts import Alert, Kind, alerts_of, key_of
+from nerima_core.web.tasks.alerts import Alert, AlertKind, alerts_of, key_of
 from nerima_core.web.tasks.notices import read_done
 from nerima_core.web.tasks.snapshots import Snapshot
 from nerima_core.web.tasks.sources import TaskSource, row_of
@@ -92,7 +92,7 @@ class _Round:
     def run(self, gives_way: Callable[[], bool] = lambda: False) -> list[Alert] | None:
         """What was sent; None where it gave way. One user's fault does not keep the others' alerts back."""
         try:
-            failures.each(self._users(gives_way), self._collect)
+            error_isolation.each(self._users(gives_way), self._collect)
         except Exception:
             self._send()
             raise
@@ -115,7 +115,7 @@ class _Round:
 
     def _send(self) -> list[Alert]:
         due = [one for one in self.deliveries.values() if one.alerts or one.is_complete]
-        return [alert for alerts in failures.each(due, _Delivery.send) for alert in alerts]
+        return [alert for alerts in error_isolation.each(due, _Delivery.send) for alert in alerts]
 
 
 class _Delivery:
@@ -135,14 +135,14 @@ class _Delivery:
         fresh = self._fresh()
         reminded = {alert.subject for alert in fresh if alert.deadline}
         marks, sent = {}, []
-        for kind in Kind:
+        for kind in AlertKind:
             done: list[Alert] = []
             news: list[Alert] = []
             for alert in (one for one in fresh if one.kind is kind):
-                is_known = self._is_known(alert) or (kind is Kind.ARRIVAL and alert.subject in reminded)
+                is_known = self._is_known(alert) or (kind is AlertKind.ARRIVAL and alert.subject in reminded)
                 (done if is_known else news).append(alert)
             today = key_of(f"{kind.name} {self.day}")
-            is_urgent = kind is Kind.LEGAL or any(one.deadline == self.day or one.source.is_urgent for one in news)
+            is_urgent = kind is AlertKind.LEGAL or any(one.deadline == self.day or one.source.is_urgent for one in news)
             if news and (today not in self.recorded or is_urgent or not self.is_round):
                 text, url = _notice(kind, news)
                 tell(self.user, mailable(text), url, _tasks(news))
@@ -173,7 +173,7 @@ class _Delivery:
         if alert.is_late:
             return alert.deadline < upgraded_on
         # The earlier notice may have been about anything on that page, which is too little for the law's days.
-        return alert.kind is not Kind.LEGAL and self._was_notified(alert, alert.since)
+        return alert.kind is not AlertKind.LEGAL and self._was_notified(alert, alert.since)
 
     def _was_notified(self, alert: Alert, since: date) -> bool:
         """A notice from before a row came back was about its last turn."""
@@ -212,7 +212,7 @@ def _tasks(alerts: list[Alert]) -> list[tuple[str, Model]]:
     return tasks if all(row for _, row in tasks) else []
 
 
-def _notice(kind: Kind, alerts: list[Alert]) -> tuple[str, str]:
+def _notice(kind: AlertKind, alerts: list[Alert]) -> tuple[str, str]:
     """Its text and URL."""
     if len(alerts) == 1:
         return f"{kind.value}：{alerts[0]}", alerts[0].task.step_url or alerts[0].task.url
@@ -221,7 +221,7 @@ def _notice(kind: Kind, alerts: list[Alert]) -> tuple[str, str]:
         by_title[alert.label].append(alert)
     lines = [f"{kind.value}（{len(alerts):,}件）"]
     for title, its in by_title.items():
-        named = its if kind is Kind.LEGAL else its[:NAMED]
+        named = its if kind is AlertKind.LEGAL else its[:NAMED]
         lines += [f"・{alert}" for alert in named]
         if more := len(its) - len(named):
             lines.append(f"・{title}　ほか{more:,}件")

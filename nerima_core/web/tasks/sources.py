@@ -15,13 +15,13 @@ from django.urls import reverse
 from django.utils.text import Truncator
 
 from nerima_core.common.countdown import Countdown
-from nerima_core.common.working_days import rolled
+from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.history.models import TrackedModel
 from nerima_core.notices.harmless_names import HarmlessNames
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import Department, Role, User
-from nerima_core.web.tasks.arrivals import first_written
 from nerima_core.web.tasks.keys import case_key_of
+from nerima_core.web.tasks.start_dates import first_written
 
 WEEK, MONTH = 7, 30
 MANY = 10  # more tasks of one kind are one row
@@ -155,11 +155,13 @@ class TaskSource:
     is_live = False  # it reads the clock or files, so nothing of it is kept
     is_computed = False  # `read` decides in Python what waits, and returns a list
     has_rows = True  # False: `read` looks elsewhere, so it is always called
-    # Keep what is read in `history.memo` under this name, for all who have the same roles and departments.
+    # Keep what is read in `history.result_cache` under this name, for all who have the same roles and departments.
     # Only where the bench shows that the home needs it.
     memo = ""
     kept_with = ""  # the home keeps it with the sources of this name or app, if not with its own app's
-    is_standing_in = False  # of the copy that words the tasks of a 課 without an account (`web.tasks.unattended`)
+    is_standing_in = (
+        False  # of the copy that words the tasks of a 課 without an account (`web.tasks.fallback_assignees`)
+    )
 
     def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:
         self.user, self.day, self._shared, self.options = user, day, shared, options
@@ -183,7 +185,7 @@ class TaskSource:
 
     def is_on(self) -> bool:
         """Whether its module is."""
-        return not self.actions or any(map(modules.is_on, self.actions))
+        return not self.actions or any(map(features.is_on, self.actions))
 
     def is_offered(self) -> bool:
         """Whether anything of this kind can wait for the user; no query."""
@@ -243,7 +245,7 @@ class TaskSource:
         last = start + timedelta(days=allowed)
         target = Countdown.to(last, start).until or last
         if allowed and not self.is_urgent:  # what arrives on Friday evening is not late on Monday morning
-            return max(target, rolled(start + timedelta(days=1)))
+            return max(target, working_day_on_or_after(start + timedelta(days=1)))
         return target
 
     def is_in_calendar(self) -> bool:

@@ -12,7 +12,7 @@ from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
 
-from nerima_core.common import sent_texts
+from nerima_core.common import submitted_input
 from nerima_core.common.municipality import localize
 from nerima_core.common.templatetags import ui
 from nerima_core.organization import rules
@@ -109,7 +109,7 @@ def _post_form(context: Context, url: str, label: SafeString, css: str, mark: st
 def label_field(form: BaseForm | None) -> str:
     """`{% label_field form %}`: lets a page show what was typed after this form is gone (common.sent_texts)."""
     field = '<input type="hidden" name="{}" value="{}">'
-    return format_html(field, sent_texts.FIELD, sent_texts.labels_of(form)) if form else ""
+    return format_html(field, submitted_input.FIELD, submitted_input.labels_of(form)) if form else ""
 
 
 def _action_of(url: str) -> str:

@@ -6,7 +6,7 @@ from django import template
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
-from nerima_core.printing.marks import Run, runs
+from nerima_core.printing.text_diff import Run, runs
 
 register = template.Library()
 

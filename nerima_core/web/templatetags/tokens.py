@@ -16,7 +16,7 @@ register = template.Library()
 def csrf_token(context: Context, url: str = "") -> str:
     """`{% csrf_token %}`: Django's field, and the page token behind it.
 
-    `url`: where the form posts, if that is another page's action of `organization.permissions.shown`.
+    `url`: where the form posts, if that is another page's action of `organization.permissions.version_checked_actions`.
     """
     field: str = CsrfTokenNode().render(context)
     request = getattr(context, "request", None) or context.get("request")

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import date, timedelta
 from typing import Any
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_privacy.home.demo.scenario import ACTION, Scenario
 from oversight.assessments.models import AssessedWork, Assessment, AssessmentPolicy, AssessmentStatus, Occasion

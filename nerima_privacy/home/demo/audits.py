@@ -3,7 +3,7 @@
 from datetime import date
 
 from nerima_core.common import fiscal_year
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_privacy.home.demo.scenario import ACTION, Scenario
 from oversight.audits.models import Audit, AuditItem, AuditKind, Reply

@@ -22,10 +22,10 @@ from councils.models import (
     Term,
 )
 from councils.papers import services as papers
-from councils.papers.filings import add_filing_papers
+from councils.papers.proposal_papers import add_filing_papers
 from nerima_core.common import fiscal_year
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter
 from registry.activities.demo import MARK

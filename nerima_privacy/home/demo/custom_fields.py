@@ -3,7 +3,7 @@
 from itertools import cycle
 
 from nerima_core.history.bulk import save_all_as
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_privacy.home.demo.scenario import ACTION, Scenario
 from registry.activities.custom_fields.services import create_custom_field

@@ -22,8 +22,8 @@ from incidents.models import (
 )
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import PartialDate
-from nerima_core.common.working_days import rolled
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.working_days import working_day_on_or_after
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_privacy.home.demo.scenario import Scenario, token
 from registry.activities.demo import MARK
@@ -43,7 +43,7 @@ def load_closed_incidents(scenario: Scenario) -> None:
 def _closed(scenario: Scenario, year: int, items: list[Mapping[str, Any]]) -> Iterator[TableCase]:
     kinds, causes = ({row.name: row for row in model.objects.all()} for model in (IncidentKind, CauseCode))
     for place, item in enumerate(items):
-        day = rolled(fiscal_year.first_day(year) + timedelta(days=10 + place * DAYS_APART))
+        day = working_day_on_or_after(fiscal_year.first_day(year) + timedelta(days=10 + place * DAYS_APART))
         if day + timedelta(days=DAYS_TO_CLOSE) > scenario.today:
             return
         department = scenario.departments[item["department"]]
@@ -74,7 +74,7 @@ def _published_on(day: date, today: date) -> PartialDate | str:
     next_half = date(year, 10, 1) if day < date(year, 10, 1) else fiscal_year.first_day(year + 1)
     if today < next_half:
         return ""
-    return PartialDate.of(min(rolled(next_half.replace(day=20)), today))
+    return PartialDate.of(min(working_day_on_or_after(next_half.replace(day=20)), today))
 
 
 def load_open_incidents(scenario: Scenario) -> None:

@@ -13,8 +13,8 @@ from django.utils import timezone
 
 from nerima_core.dispatches.models import ApprovalPolicy, Mode
 from nerima_core.dispatches.services.upgrade import register_issued
-from nerima_core.files import issued
-from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.files import issued_pdfs
+from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_privacy.home.demo import (
@@ -30,8 +30,8 @@ from nerima_privacy.home.demo import (
 )
 from nerima_privacy.home.demo.custom_fields import load_custom_fields
 from nerima_privacy.home.demo.oversight import load_oversight
-from nerima_privacy.home.demo.past import past_stories
 from nerima_privacy.home.demo.safeguards import load_safeguards
+from nerima_privacy.home.demo.sample_history import past_stories
 from nerima_privacy.home.demo.scenario import Scenario
 from nerima_privacy.home.demo.settings import load_settings
 from nerima_privacy.home.demo.timeline import Story, Timeline, Turn
@@ -50,7 +50,7 @@ def load_demo(ward: str, *, in_background: bool = False) -> None:
     `in_background` leaves that, and the PDFs of issued papers, to the worker. Raises DatabaseFilled.
     """
     today = timezone.localdate()
-    with transaction.atomic(), issued.printed_later() if in_background else nullcontext():
+    with transaction.atomic(), issued_pdfs.printed_later() if in_background else nullcontext():
         load_ward(ward)
         if not _fixture(ward).exists():
             _ask_for_approvals()

@@ -7,7 +7,7 @@ from django.template.loader import render_to_string
 from disclosures.models import Document
 from disclosures.redaction.services.originals import attach_original
 from disclosures.redaction.services.suggestions import read_waiting_pages
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing.pdf import fonts
 
 _STYLE = """

@@ -2,12 +2,12 @@
 
 from datetime import timedelta
 
-from nerima_core.common.working_days import rolled
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.working_days import working_day_on_or_after
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter
+from nerima_privacy.reports.commission_visits import services as visits
 from nerima_privacy.reports.models import MatterKind
 from nerima_privacy.reports.services.matters import record_matter
-from nerima_privacy.reports.visits import services as visits
 from oversight.assessments.models import AssessedWork
 from oversight.audits.rotation.services import plan_rotation
 from oversight.complaints import services as complaints
@@ -71,7 +71,7 @@ def _complaints(scenario: Scenario) -> None:
         values = {"received_on": day, "channel": channel, "topic": topic}
         values |= {"department": scenario.departments["tax"], "name": f"見本{letter(place)}", "text": MARK + text}
         row = complaints.receive_complaint(values=values, on=day, actor=SYSTEM)
-        due_on = rolled(day + timedelta(days=10))
+        due_on = working_day_on_or_after(day + timedelta(days=10))
         referral = complaints.refer_complaint(
             row, department=scenario.departments["tax"], text=MARK + text, due_on=due_on, on=day, actor=SYSTEM
         )

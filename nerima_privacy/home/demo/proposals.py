@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from typing import Any
 
 from nerima_core.common.wareki import PartialDate
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role, User
 from nerima_privacy.home.demo.registers import GROUND_REASON, categories
@@ -17,7 +17,7 @@ from registry.filing.procedure import transitions
 from registry.filing.sheets.comment_base import SEE_COMMENTS
 from registry.records.contracts.inspections import INSPECTION, overdue_inspections
 from registry.records.contracts.services import supervision
-from registry.records.interview.script import questions
+from registry.records.interview.question_definitions import questions
 from registry.records.interview.services import answer_questions
 from registry.records.models import ActGround, OutsourcingVersion, Proposal
 from registry.records.proposals.services import drafting, settling, steps

@@ -11,7 +11,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.exchange.lives import ACTION as IMPORT
 from nerima_core.exchange.lives import Life
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role
 from nerima_core.organization.municipality import organ_name
@@ -27,8 +27,8 @@ from registry.file_register.services.corrections import correct_personal_file
 from registry.file_register.services.publishing import correct_file_entry, publish_file_entry, remove_file_entry
 from registry.file_register.services.steps import abolish_personal_file
 from registry.records.contracts.yearly_contracts import AHEAD
-from registry.records.importing.businesses import Business
-from registry.records.importing.services import migrating
+from registry.records.importing.activity_lookup import ActivityReference
+from registry.records.importing.services import legacy_import
 from registry.records.models import ActGround, Confirmation, Renewal
 from registry.records.partners.names import PartnerBook
 from registry.records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS
@@ -76,15 +76,15 @@ def _save(
     kind: RecordKind, rows: Sequence[Values], partners: PartnerBook, today: date, actor: Actor = SYSTEM, batch: str = ""
 ) -> None:
     records = [
-        migrating.build(kind, values, token=token(kind.code + batch, place), today=today)
+        legacy_import.build(kind, values, token=token(kind.code + batch, place), today=today)
         for place, values in enumerate(rows)
     ]
     for record in records:
         record.proposal.source_note = ALL_FIELDS_NOTE
-        if faults := migrating.faults_of(record, today):
+        if faults := legacy_import.faults_of(record, today):
             raise ValidationError(faults)
     action, reason = (ACTION, "") if actor is SYSTEM else (IMPORT, SAMPLE)
-    migrating.save_records(records, partners, actor=actor, action=action, reason=reason)
+    legacy_import.save_records(records, partners, actor=actor, action=action, reason=reason)
 
 
 def _mixed(scenario: Scenario, patterns: Sequence[Values]) -> Iterator[tuple[str, Values, ActivityVersion]]:
@@ -189,8 +189,8 @@ def _shared(activity: ActivityVersion, start: date) -> Values:
     }
 
 
-def _business(activity: ActivityVersion) -> Business:
-    return Business(activity.activity_id, activity.name, activity.activity.number or "")
+def _business(activity: ActivityVersion) -> ActivityReference:
+    return ActivityReference(activity.activity_id, activity.name, activity.activity.number or "")
 
 
 def load_files(scenario: Scenario) -> None:

@@ -9,7 +9,7 @@ from incidents.models import YearlyTable
 from incidents.publication.services.yearly_tables import edit_yearly_table
 from nerima_core.dispatches.models import Mode, approval_mode
 from nerima_core.dispatches.services.approvals import approve_dispatch, approvers, bundle_digest, submit_paper
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import read_notice
 from nerima_core.organization.charge_holders import holders
@@ -19,7 +19,7 @@ from nerima_privacy.home.demo.registers import FIRST_YEAR
 from nerima_privacy.home.demo.scenario import Scenario
 from nerima_privacy.reports.models import AnnualReport
 from nerima_privacy.reports.services.annual import PAPER_KIND, issue_annual_report
-from nerima_privacy.reports.services.moving_in import record_carried_over
+from nerima_privacy.reports.services.carry_over import record_carried_over
 from registry.activities.demo import MARK
 
 ISSUED_AFTER = 61  # days into the next fiscal year

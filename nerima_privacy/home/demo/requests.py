@@ -10,13 +10,13 @@ from disclosures.cases.services import closing
 from disclosures.deadlines.services import corrections
 from disclosures.decisions.services import deciding, referring
 from disclosures.decisions.services.documents import Found, Held
-from disclosures.decisions.titles import title_key
+from disclosures.decisions.title_checks import title_key
 from disclosures.demo.demo_requests import open_day, spread
 from disclosures.demo.demo_samples import KEPT_YEARS, Sample, receive_sample, write_people, write_samples
 from disclosures.execution.services import executing
 from disclosures.kinds import RequestKind
-from disclosures.letters.services import drafts, issues
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services import drafts, issuance
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import (
     DisclosureRequest,
@@ -28,10 +28,10 @@ from disclosures.models import (
     RequestStatus,
 )
 from nerima_core.common import fiscal_year
-from nerima_core.common.working_days import rolled
+from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.dispatches.models import Way
-from nerima_core.dispatches.services.issues import Particulars
-from nerima_core.history.writing import SYSTEM
+from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role
 from nerima_privacy.home.demo.originals import attach_record
@@ -47,7 +47,7 @@ def finish_old_requests(scenario: Scenario) -> None:
     """The samples with fixed dates go on to their end: answered, decided, carried out and closed."""
     running = [RequestStatus.OPEN, RequestStatus.DECIDED]
     for case in DisclosureRequest.objects.filter(status__in=running, received_on__lte=scenario.today).order_by("pk"):
-        day = min(rolled(case.received_on + timedelta(days=25)), scenario.today)
+        day = min(working_day_on_or_after(case.received_on + timedelta(days=25)), scenario.today)
         for correction in case.corrections.filter(corrected_on=None):
             corrections.settle_request_correction(correction, corrected_on=day, wording="", on=day, actor=SYSTEM)
         for referral in case.referrals.filter(answered_on=None):
@@ -113,14 +113,14 @@ def _send_correction(case: DisclosureRequest, day: date) -> Story:
     about = next(one.key for one in subjects_of(case) if one.kind == LetterKind.CORRECTION)
     officer = yield Turn(Role.OFFICE, day, hour=15)
     draft = drafts.draft_letter(case, about=about, paper_day=day, actor=officer)
-    words = words_of(draft)
+    words = decrypt_letter(draft)
     head = {name: words[name] for name in drafts.HEAD}
     texts = {section["key"]: section["text"] for section in words["sections"]}
     draft = drafts.edit_letter(
         draft, number="見本第1号", paper_day=day, head=head, texts=texts, lock=draft.lock, actor=officer
     )
-    posted = Particulars(sent_on=day, way=Way.LETTER)
-    issues.issue_letter(draft, lock=draft.lock, particulars=posted, on=day, actor=officer)
+    posted = IssueDetails(sent_on=day, way=Way.LETTER)
+    issuance.issue_letter(draft, lock=draft.lock, particulars=posted, on=day, actor=officer)
 
 
 def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any], day: date) -> None:
@@ -128,7 +128,7 @@ def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any],
         case,
         departments=[scenario.departments[item["department"]]],
         question=f"{MARK}{item['subject']}の有無と、不開示とすべき部分を回答してください。",
-        due_on=rolled(day + timedelta(days=14)),
+        due_on=working_day_on_or_after(day + timedelta(days=14)),
         on=day,
         actor=SYSTEM,
     )

@@ -4,14 +4,14 @@ from datetime import date, timedelta
 from itertools import count
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.working_days import rolled
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.working_days import working_day_on_or_after
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
 from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter
 from nerima_privacy.home.demo.timeline import Story, Timeline, Turn
 from oversight.safeguards.board import evidence
 from oversight.safeguards.board.scopes import Scope
-from oversight.safeguards.imports import Line
+from oversight.safeguards.imports import RosterLine
 from oversight.safeguards.models import CheckReply, Duty, LoggedSystem, SafeguardPlan, SelfCheck
 from oversight.safeguards.services import courses, logs, plans, roster, self_checks
 from registry.activities.demo import MARK
@@ -46,7 +46,9 @@ def _designate(scenario: Scenario) -> None:
 
     def add(**cells: str) -> None:
         number = next(numbers)
-        lines.append(Line("", {"number": f"S{number}", "name": f"見本{letter(number // 26)}{letter(number)}", **cells}))
+        lines.append(
+            RosterLine("", {"number": f"S{number}", "name": f"見本{letter(number // 26)}{letter(number)}", **cells})
+        )
 
     for kind, post in data["posts"].items():
         add(kind=kind, post=f"{MARK}{post}")
@@ -81,10 +83,10 @@ def _train(scenario: Scenario, plan: SafeguardPlan) -> None:
 
 def _check(scenario: Scenario, sheet: SelfCheck) -> Story:
     day = scenario.ago(12)
-    unmet = self_checks.Said(CheckReply.UNMET, f"{MARK}持ち運びの記録簿を作成する。", scenario.ahead(20))
+    unmet = self_checks.ItemAnswer(CheckReply.UNMET, f"{MARK}持ち運びの記録簿を作成する。", scenario.ahead(20))
     has_unmet = sheet.department in _named(scenario, "unmet")
     answers = {
-        row.item_id: unmet if has_unmet and "持ち運ぶ" in row.text else self_checks.Said(CheckReply.MET)
+        row.item_id: unmet if has_unmet and "持ち運ぶ" in row.text else self_checks.ItemAnswer(CheckReply.MET)
         for row in self_checks.answers_of(sheet, day)
     }
     role = Role.HEAD if sheet.department in _named(scenario, "self_approved") else Role.CLERK
@@ -106,7 +108,7 @@ def _review_logs(scenario: Scenario, timeline: Timeline) -> None:
     for one in evidence.periods(scope, evidence.systems(scope)):
         is_left = one.department_id in behind and one.due_on >= scenario.today
         if one.last < scenario.today and not is_left:
-            day = min(rolled(one.last + timedelta(days=5)), scenario.today)
+            day = min(working_day_on_or_after(one.last + timedelta(days=5)), scenario.today)
             timeline.add(_review_log(one.system, one.first, one.last, day))
 
 

@@ -12,8 +12,8 @@ from django.db import connection
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.working_days import is_closed, rolled
-from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.common.working_days import is_closed, working_day_on_or_after
+from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.demo import read_samples, read_ward
 from nerima_core.organization.models import Department, Role
@@ -66,11 +66,11 @@ class Scenario:
 
     def ahead(self, days: int) -> date:
         """The first working day at least so far ahead."""
-        return rolled(self.today + timedelta(days=days))
+        return working_day_on_or_after(self.today + timedelta(days=days))
 
     def into(self, year: int, days: int) -> date:
         """The first working day so far into a fiscal year; today where that has not come yet."""
-        return min(rolled(fiscal_year.first_day(year) + timedelta(days=days)), self.today)
+        return min(working_day_on_or_after(fiscal_year.first_day(year) + timedelta(days=days)), self.today)
 
     @cached_property
     def departments(self) -> dict[str, Department]:

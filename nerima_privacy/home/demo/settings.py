@@ -5,7 +5,7 @@ from incidents.models import ResponsePolicy
 from nerima_core.administration.layouts.services import adopt_all_layouts, edit_layout
 from nerima_core.common import fiscal_year
 from nerima_core.common.regime import Regime
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import OrganHead, Role, Ward
 from nerima_core.organization.services import head_organ, save_ward

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_privacy.home.demo.scenario import Scenario
 from registry.activities.demo import MARK

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from nerima_core.common.municipality import KINDS, Municipality
 from nerima_core.dispatches.models import Mode
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.models import Role
 from nerima_core.web.role_menus import menu_of
 from registry.records.sheets.kinds import KINDS as RECORD_KINDS
@@ -62,7 +62,7 @@ class Answers:
 
     def menu(self) -> list[str]:
         """The entries that the office will see."""
-        off = frozenset(modules.all_modules().keys() - self.modules_used)
+        off = frozenset(features.all_modules().keys() - self.modules_used)
         return [entry.label for entry in menu_of(frozenset([Role.ADMIN, Role.OFFICE]), off)]
 
     def hidden(self) -> list[str]:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from django import forms
 
 from disclosures.models.policies import STATUTORY_DAYS
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.dispatches.models import Mode
 from nerima_privacy.home.first_run.answers import COUNCILS, DUTIES, Answers
 
@@ -18,7 +18,7 @@ def _one_of(label: str, choices: Mapping[str, str], initial: str = "") -> forms.
     return forms.ChoiceField(label=label, choices=list(choices.items()), initial=initial, widget=widget)
 
 
-class QuestionsForm(WardForm):
+class QuestionsForm(ProjectForm):
     name = forms.CharField(label="自治体の名称", max_length=40)
     kind = _one_of("自治体の種類", _KINDS)
     office = forms.CharField(label="担当する課の名称", max_length=40)

@@ -12,7 +12,7 @@ from disclosures.models import FeeSchedule, TermPolicy
 from incidents.models import LeakPolicy, PublicationPolicy
 from nerima_core.common.regime import Regime
 from nerima_core.dispatches.models import ApprovalPolicy, Mode
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import Assignment, Department, Role, User, Ward
 from nerima_privacy.public.models import PublicPolicy
 from registry.file_register.models import FilePolicy
@@ -84,7 +84,7 @@ SETTINGS = (
 
 def open_settings(user: User) -> list[Setting]:
     """Those of the modules in use that `user` may settle; one query."""
-    own = [one for one in SETTINGS if one.module not in modules.codes_off() and rules.may(user, one.action)]
+    own = [one for one in SETTINGS if one.module not in features.codes_off() and rules.may(user, one.action)]
     asked = {f"lacks_{place}": Exists(one.lacks()) for place, one in enumerate(own)}
     offices = Department.objects.as_of(timezone.localdate()).filter(name__in=Ward.objects.values("office"))
     found = User.objects.filter(pk=user.pk).values(office_id=Subquery(offices.values("pk")[:1]), **asked).get()

@@ -12,7 +12,7 @@ from incidents.models import Incident
 from nerima_core.common import municipality, publication
 from nerima_core.dispatches.models import ApprovalPolicy
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules, services
 from nerima_core.organization.models import Assignment, DepartmentKind, Role, User, Ward
 from nerima_core.printing.layouts import seed_layouts

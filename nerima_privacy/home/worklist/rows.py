@@ -6,7 +6,7 @@ from enum import IntEnum
 from functools import lru_cache
 from typing import NamedTuple
 
-from nerima_core.common.working_days import rolled
+from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.web.tasks import Priority, Task, TaskSource
 from nerima_core.web.tasks.sources import WEEK
 
@@ -22,7 +22,7 @@ class Tier(IntEnum):
     AHEAD = 4
 
 
-class Row(NamedTuple):
+class WorklistRow(NamedTuple):
     """A task, `days` before its deadline or else its `target` day (目安). `rank` is its place in its source."""
 
     source: TaskSource
@@ -30,7 +30,7 @@ class Row(NamedTuple):
     rank: int
     days: int
     target: date | None
-    following: Sequence[Row] = ()  # the other tasks of its case
+    following: Sequence[WorklistRow] = ()  # the other tasks of its case
     folded: Sequence[int] = ()  # the ranks of the tasks of its source for which it stands
     departments: Sequence[tuple[str, int, str]] = ()  # of those, where known: name, number and URL
 
@@ -109,19 +109,19 @@ class Row(NamedTuple):
         return Tier.OVERDUE if self.task.countdown else Tier.PAST_TARGET
 
 
-def row_for(source: TaskSource, task: Task, rank: int) -> Row:
+def row_for(source: TaskSource, task: Task, rank: int) -> WorklistRow:
     """A task of unknown age has no day, and stands where a new one would."""
     if (task.priority or source.priority) is Priority.HOUSEKEEPING:
-        return Row(source, task, rank, source.assumed_days, None)
+        return WorklistRow(source, task, rank, source.assumed_days, None)
     if task.countdown:
-        return Row(source, task, rank, task.countdown.days, None)
+        return WorklistRow(source, task, rank, task.countdown.days, None)
     if task.is_undated:  # it is never late, and comes right after today's work
-        return Row(source, task, rank, 1, None)
+        return WorklistRow(source, task, rank, 1, None)
     target = task.target or _target(source, task)
     if target is None:
-        return Row(source, task, rank, source.assumed_days, None)
+        return WorklistRow(source, task, rank, source.assumed_days, None)
     target = max(target, task.not_before or target)
-    return Row(source, task, rank, (target - source.day).days, target)
+    return WorklistRow(source, task, rank, (target - source.day).days, target)
 
 
 def _target(source: TaskSource, task: Task) -> date | None:
@@ -134,7 +134,7 @@ def _target(source: TaskSource, task: Task) -> date | None:
     return source.target_from(start, allowed)
 
 
-def urgency(row: Row) -> tuple[int, int, bool, int, int]:
+def urgency(row: WorklistRow) -> tuple[int, int, bool, int, int]:
     """Among passed targets, what allowed the least time comes first: a possible leak, before a year-old draft."""
     tier = row.tier
     if tier is Tier.PAST_TARGET:
@@ -153,5 +153,5 @@ def days_in_view(today: date) -> int:
     """Return the days until Friday, or until the third working day from now if that is later."""
     last = today
     for _ in range(_WORKING_DAYS_AHEAD):
-        last = rolled(last + timedelta(days=1))
+        last = working_day_on_or_after(last + timedelta(days=1))
     return (max(last, next_friday(today)) - today).days

@@ -7,8 +7,8 @@ from datetime import date
 
 from nerima_core.web.tasks import Priority
 from nerima_core.web.tasks.sources import Drafts
-from nerima_privacy.home.worklist.piles import Pile
-from nerima_privacy.home.worklist.rows import Row, next_friday
+from nerima_privacy.home.worklist.grouping import RowGroup
+from nerima_privacy.home.worklist.rows import WorklistRow, next_friday
 
 _LATE = "期限超過"
 _SOON = "期限が近いもの"
@@ -30,10 +30,10 @@ _KINDS = {
 }
 
 
-def sections(rows: Sequence[Row], today: date) -> list[tuple[str, list[Row]]]:
+def sections(rows: Sequence[WorklistRow], today: date) -> list[tuple[str, list[WorklistRow]]]:
     """Return the headings that have rows. `rows` come in the order of their urgency."""
     headings = (_LATE, _SOON, _RETURNED, _PROMPT, _HANDED_OVER, _REVIEW)
-    groups: dict[str, list[Row]] = {heading: [] for heading in headings}
+    groups: dict[str, list[WorklistRow]] = {heading: [] for heading in headings}
     for row in rows:
         groups[_heading(row)].append(row)
     groups[_SOON].sort(key=lambda row: row.days)
@@ -41,7 +41,7 @@ def sections(rows: Sequence[Row], today: date) -> list[tuple[str, list[Row]]]:
     return [(words.get(heading, heading), group) for heading, group in groups.items() if group]
 
 
-def _heading(row: Row) -> str:
+def _heading(row: WorklistRow) -> str:
     if row.days < 0:
         return _LATE
     if row.is_due_soon:
@@ -53,7 +53,7 @@ def _heading(row: Row) -> str:
     return _HANDED_OVER if row.task.is_handed_over else _REVIEW
 
 
-def _week_heading(rows: Sequence[Row], today: date) -> str:
+def _week_heading(rows: Sequence[WorklistRow], today: date) -> str:
     """Late in the week, and for a legal deadline, the rows reach into the next one."""
     friday = next_friday(today)
     last = max([friday, *(row.day for row in rows if row.day)])
@@ -66,7 +66,7 @@ class Fold:
     """One folded line."""
 
     kind: str
-    rows: list[Row]
+    rows: list[WorklistRow]
     is_open: bool
 
     @property
@@ -86,9 +86,9 @@ class Fold:
         return list(counts.items())
 
 
-def folds(own: Pile) -> list[Fold]:
+def folds(own: RowGroup) -> list[Fold]:
     """A few later tasks are shown open where nothing else is: closed lines would save no room."""
-    groups: dict[str, list[Row]] = defaultdict(list)
+    groups: dict[str, list[WorklistRow]] = defaultdict(list)
     for row in own.rows:
         if not row.is_current:
             groups[_kind(row)].append(row)
@@ -102,12 +102,12 @@ def folds(own: Pile) -> list[Fold]:
     ]
 
 
-def _has_draft(rows: Sequence[Row]) -> bool:
+def _has_draft(rows: Sequence[WorklistRow]) -> bool:
     """保存して中断 says that the draft is resumed from the home, so it must be in view there."""
     return any(isinstance(row.source, Drafts) for row in rows)
 
 
-def _kind(row: Row) -> str:
+def _kind(row: WorklistRow) -> str:
     if row.priority is Priority.HOUSEKEEPING:
         return HOUSEKEEPING
     return _KINDS.get(row.source.app_label, _OTHERS)

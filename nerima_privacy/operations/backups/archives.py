@@ -25,9 +25,9 @@ from django.core.files.base import File
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
-from nerima_core.common import newer
+from nerima_core.common import schema_version
 from nerima_core.common.locks import file_lock
-from nerima_core.common.scratch import folder as scratch_folder
+from nerima_core.common.temp_files import folder as scratch_folder
 from nerima_core.files.models import StoredFile
 from nerima_core.files.storage import holds, place_of, store
 from nerima_core.history.anchors import Anchor, NotAnAnchor
@@ -185,7 +185,9 @@ def read(path: Path, identity: Path) -> str:
             raise DomainError(
                 f"このバックアップは {about['engine']} のものです。同じ種類のデータベースに復元してください。"
             )
-        if newer.unknown((app, name) for app, name in about.get("migrations", [])):  # the first backups name none
+        if schema_version.unknown(
+            (app, name) for app, name in about.get("migrations", [])
+        ):  # the first backups name none
             raise DomainError(
                 f"このバックアップは、新しい版のプログラム（{about['program']}）で作成されています。"
                 "その版を導入してから、もう一度復元してください。"

@@ -8,7 +8,7 @@ from django.db import Error, connection
 from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 
-from nerima_core.common import municipality, newer
+from nerima_core.common import municipality, schema_version
 from nerima_core.common.system_packages import install_hint
 from nerima_core.history import keys
 from nerima_core.notices.life import signs
@@ -44,13 +44,13 @@ def check_connection() -> Iterator[Finding]:
 
 def check_tables(*, will_migrate: bool = False) -> Iterator[Finding]:
     """Encoding and release."""
-    if refusals := newer.refusals(will_migrate=True, will_upgrade=will_migrate):
+    if refusals := schema_version.refusals(will_migrate=True, will_upgrade=will_migrate):
         yield from map(Finding, refusals)
     elif not has_tables():
         yield Finding(
             "データベースが空です。DATABASE_URL と VAR_DIR を確認してください。初回は、起動すると作成されます。"
         )
-    elif not (will_migrate or newer.is_migrated()):
+    elif not (will_migrate or schema_version.is_migrated()):
         yield Finding(f"データベースが以前の版のままです。{settings.MANAGE_COMMAND} upgrade を実行してください。")
 
 

@@ -15,7 +15,7 @@ from django.core.cache import cache
 from django.db import Error, connection
 from django.utils import timezone
 
-from nerima_core.common import attempts, scratch
+from nerima_core.common import crash_markers, temp_files
 from nerima_privacy.operations.backups import archives
 
 LEAST_SHARE, LEAST_BYTES, AMPLE_BYTES = 0.1, 2**29, 50 * 2**30
@@ -57,7 +57,7 @@ def recorded(folder: Path) -> Iterator[None]:
             "is_cramped": scarce_room(folder) is not None,
         }
         with suppress(OSError):
-            with scratch.whole_file(_path()) as file:
+            with temp_files.whole_file(_path()) as file:
                 file.write(json.dumps(note).encode())
             _marker().unlink(missing_ok=True)
             _path().chmod(0o644)  # root may have made this one by hand
@@ -77,7 +77,7 @@ def read() -> Backups:
     made = [archives.last_made()]
     with suppress(OSError, ValueError):
         notes.append(json.loads(_path().read_bytes()))
-    if began := attempts.abandoned_at(_marker()):
+    if began := crash_markers.abandoned_at(_marker()):
         notes.append({"at": began, "has_failed": True, "is_cramped": False})
     shared = cache.get(_KEY) if connection.vendor == "postgresql" else None
     if shared and shared["host"] != socket.gethostname():
@@ -92,7 +92,7 @@ def read() -> Backups:
 
 
 def _marker() -> Path:
-    return Path(settings.LAST_BACKUP).with_name(attempts.BACKUP)
+    return Path(settings.LAST_BACKUP).with_name(crash_markers.BACKUP)
 
 
 def _path() -> Path:

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common import failures
+from nerima_core.common import error_isolation
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
@@ -23,7 +23,7 @@ def notify(now: datetime) -> None:
     """By notice and so by mail. A problem that has ended is forgotten: its return is told at once."""
     found = {problem.code: problem for problem in problems(now) if not problem.is_expected}
     cache.delete_many([_key(code) for code in CODES if code not in found])
-    failures.each(found.values(), lambda problem: _notify(problem, now))
+    error_isolation.each(found.values(), lambda problem: _notify(problem, now))
 
 
 def url_of(problem: Problem) -> str:

@@ -9,7 +9,7 @@ from django.db import DatabaseError
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
-from nerima_core.common import newer
+from nerima_core.common import schema_version
 from nerima_core.files.errors import StoreAway
 from nerima_core.files.storage import store
 from nerima_core.notices.life import signs
@@ -43,7 +43,7 @@ def _database_and_worker() -> tuple[str, str]:
     except DatabaseError:
         return "応答がありません。データベースのサーバーと DATABASE_URL を確認してください。", ""
     worker = "" if any(applied.values()) else "停止しています。db_worker のサービスを起動してください。"
-    if newer.unknown(applied):
+    if schema_version.unknown(applied):
         return "テーブルがプログラムより新しい版です。同じ版のプログラムで、サービスを再起動してください。", worker
     if not _newest_migrations() <= applied.keys():
         return f"テーブルが更新されていません。{settings.MANAGE_COMMAND} migrate を実行してください。", worker

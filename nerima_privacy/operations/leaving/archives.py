@@ -23,19 +23,19 @@ from django.template.loader import render_to_string
 from django.utils import timezone
 
 from disclosures.requesters.views.reading import opened
-from nerima_core.common import scratch
-from nerima_core.common.tables.writing import write_csv
+from nerima_core.common import temp_files
+from nerima_core.common.tables.writer import write_csv
 from nerima_core.common.wareki import PartialDate
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.files.errors import ContentChanged
 from nerima_core.files.kinds import SUFFIXES
 from nerima_core.files.models import KeptPaper, StoredFile
 from nerima_core.files.storage import place_of, store
 from nerima_core.history import signing
-from nerima_core.history.keyed_texts import KeyedTextField, is_clear
+from nerima_core.history.consistent_reads import snapshot
+from nerima_core.history.encrypted_texts import KeyedTextField, is_clear
 from nerima_core.history.links import Link
 from nerima_core.history.sealed import STAND_IN, SealedField
-from nerima_core.history.snapshots import snapshot
 from nerima_privacy.operations.leaving import tables
 from oversight.audits.trail.evidence import is_withheld
 
@@ -50,7 +50,7 @@ def write(path: Path, at: datetime, *, opens_sealed: bool) -> list[str]:
     `opens_sealed`: encrypted texts of 開示等請求 stand in it in clear. Answers which stored files are not in it as they
     were stored, by their digests. Raises WardKeyMissing.
     """
-    with scratch.whole_file(path) as file, ZipFile(file, "w", ZIP_DEFLATED) as archive:
+    with temp_files.whole_file(path) as file, ZipFile(file, "w", ZIP_DEFLATED) as archive:
         archive.writestr("はじめに.txt", _introduction(at, opens_sealed=opens_sealed))  # released
         with snapshot():
             _add_tables(archive, opens_sealed=opens_sealed)
@@ -138,7 +138,7 @@ def _add_sealed_papers(archive: ZipFile) -> list[str]:
     papers = KeptPaper.objects.exclude(key=None).exclude(file=None).filter(file__discarded_at=None, key__erased_at=None)
     for paper in papers.select_related("file", "key").order_by("pk").iterator(_BATCH):
         try:
-            content = issued.content_of(paper)
+            content = issued_pdfs.content_of(paper)
             suffix = next((suffix for start, suffix in _NO_PDF.items() if content.startswith(start)), "pdf")
             archive.writestr(f"papers/{paper.pk}.{suffix}", content, ZIP_STORED)
         except ContentChanged:

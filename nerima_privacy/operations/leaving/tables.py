@@ -6,7 +6,7 @@ from typing import Any
 from django.apps import apps
 from django.db.models import Field
 
-from nerima_core.common.newer import project_labels
+from nerima_core.common.schema_version import project_labels
 
 # What is no record of the ward: label → what the reader of the archive is told.
 LEFT_OUT = {

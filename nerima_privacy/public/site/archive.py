@@ -21,13 +21,13 @@ from django.http import FileResponse, Http404, HttpRequest, QueryDict
 from django.urls import resolve
 
 from nerima_core.common import progress
-from nerima_core.common.tables.writing import xlsx_bytes
+from nerima_core.common.tables.writer import xlsx_bytes
 from nerima_core.common.zip_entries import add_folders, copy_file
 from nerima_privacy.public import assessments, open_data
 from nerima_privacy.public.framing import EXPORTED
 from nerima_privacy.public.registers import open_today
 from nerima_privacy.public.setting import Setting
-from nerima_privacy.public.site import attachments, volumes
+from nerima_privacy.public.site import attachments, register_pdfs
 from nerima_privacy.public.site.attachments import Attachment
 from nerima_privacy.public.site.catalog import Listed
 from nerima_privacy.public.site.middleware import ASSETS, ROOT
@@ -86,7 +86,7 @@ class Archive:
         """First, so that the sheets are printed side by side and not one by one by their view."""
         for register in open_today(self._setting):
             name = f"{attachments.FOLDER}/{register.code}"
-            for url, file in volumes.prints(register, self._setting):
+            for url, file in register_pdfs.prints(register, self._setting):
                 self._add(file_name(url) if url else f"{name}.pdf", file)
             table = open_data.as_table(register, self._setting, partial(self._absolute, name))
             self._add(f"{name}.xlsx", BytesIO(xlsx_bytes(*table, title=str(register.label))))

@@ -8,7 +8,7 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 
 from disclosures.cases.sheets.request_form import blank_forms, title_of
-from nerima_core.printing import caching, glyphs, pdf
+from nerima_core.printing import glyphs, pdf, pdf_cache
 from nerima_privacy.public import assessments
 from nerima_privacy.public.registers import KINDS
 from nerima_privacy.public.setting import Setting
@@ -49,4 +49,4 @@ def assessment_notice(setting: Setting) -> bytes | None:
         return None
     context = {"title": assessments.TITLE, "entries": entries}
     fragment = glyphs.substitute(render_to_string("public/_sheet_assessments.html", context))
-    return caching.once([fragment], lambda: pdf.render([fragment], title=assessments.TITLE))
+    return pdf_cache.once([fragment], lambda: pdf.render([fragment], title=assessments.TITLE))

@@ -19,7 +19,7 @@ from councils.models import CorrectionStatus, MinutesCorrection
 from councils.models.minutes import HEADINGS
 from disclosures.cases.sheets.request_form import REQUEST_FORM
 from nerima_core.common import municipality
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.printing.models import SheetLayout
 from nerima_privacy.public import activities, assessments, incidents, opinions, papers, request_guide
 from nerima_privacy.public.annual import issued_reports
@@ -170,7 +170,7 @@ PUBLICATIONS: list[Source] = [
     _assessments,
 ]
 SOURCES: list[Source] = [_guide, *PUBLICATIONS, _frame]
-_LISTED: Memo[dict[str, Listed]] = Memo()
+_LISTED: ResultCache[dict[str, Listed]] = ResultCache()
 
 
 def listing(setting: Setting, sources: Iterable[Source] = SOURCES) -> dict[str, Listed]:

@@ -8,8 +8,8 @@ from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.utils import timezone
 
 from nerima_core.common import publication
-from nerima_core.common.repeated_reads import read_once
-from nerima_core.history.memo import Memo
+from nerima_core.common.request_cache import request_cached
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization.models import Ward
 from nerima_privacy.public import setting
 from nerima_privacy.public.models import SiteExport
@@ -18,7 +18,7 @@ from nerima_privacy.public.site.catalog import Listed
 from registry.file_register.models import PublicEntry
 
 
-class Kind(models.TextChoices):
+class PageChangeKind(models.TextChoices):
     """In the order in which they are listed."""
 
     REMOVED = "removed", "削除"
@@ -29,7 +29,7 @@ class Kind(models.TextChoices):
 class Change(NamedTuple):
     """One page that differs."""
 
-    kind: Kind
+    kind: PageChangeKind
     url: str
     page: Listed
     loses_words: bool = False
@@ -37,10 +37,10 @@ class Change(NamedTuple):
     @property
     def is_urgent(self) -> bool:
         """A withdrawal, a correction that takes words out, a leak, or an entry with withheld items."""
-        return self.kind == Kind.REMOVED or self.loses_words or self.page.is_urgent
+        return self.kind == PageChangeKind.REMOVED or self.loses_words or self.page.is_urgent
 
 
-_PENDING: Memo[dict[str, Change]] = Memo()
+_PENDING: ResultCache[dict[str, Change]] = ResultCache()
 
 
 def uploads() -> QuerySet[SiteExport]:
@@ -56,9 +56,9 @@ def since(export: SiteExport | None, day: date) -> dict[str, Change]:
     changed = {url: page for url, page in new.items() if old.get(url, page).digest != page.digest}
     ordinary = {url for url, page in changed.items() if not page.is_urgent}
     shortened = deletions.pages_with_deletions(export, ordinary, known) if export else set()
-    found = [Change(Kind.REMOVED, url, page) for url, page in old.items() if url not in new]
-    found += [Change(Kind.CHANGED, url, page, url in shortened) for url, page in changed.items()]
-    found += [Change(Kind.NEW, url, page) for url, page in new.items() if url not in old]
+    found = [Change(PageChangeKind.REMOVED, url, page) for url, page in old.items() if url not in new]
+    found += [Change(PageChangeKind.CHANGED, url, page, url in shortened) for url, page in changed.items()]
+    found += [Change(PageChangeKind.NEW, url, page) for url, page in new.items() if url not in old]
     return {change.url: change for change in sorted(found, key=lambda change: not change.is_urgent)}
 
 
@@ -68,7 +68,7 @@ def is_current(export: SiteExport, day: date) -> bool:
     return exported == {url: page.digest for url, page in catalog.listing(setting.read(day)).items()}
 
 
-@read_once
+@request_cached
 def pending(day: date) -> dict[str, Change]:
     """Since the last upload. One query while nothing that they are made of has been written."""
     return _PENDING.get(day, lambda: since(uploads().first(), day))

@@ -11,7 +11,7 @@ from dataclasses import replace
 from django.apps import apps
 from django.utils import timezone
 
-from nerima_core.history.past import tables_at
+from nerima_core.history.point_in_time import tables_at
 from nerima_privacy.public import activities, files
 from nerima_privacy.public.entries import Ref
 from nerima_privacy.public.models import SiteExport

@@ -20,13 +20,13 @@ from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.files.purposes import Reach
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices import jobs
 from nerima_core.notices.models import UNFINISHED, Job
 from nerima_core.notices.progress import Progress
 from nerima_core.organization import rules
 from nerima_core.organization.models import User, Ward
-from nerima_core.printing import caching
+from nerima_core.printing import pdf_cache
 from nerima_privacy.public import setting
 from nerima_privacy.public.models import PublicPolicy, SiteExport
 from nerima_privacy.public.site import catalog, changes
@@ -122,7 +122,7 @@ def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done,
         inspect_file(stored, seconds=WORKER_SECONDS)
     # The pages of earlier copies stay, where they say that their entry was removed.
     former = {url for pages in changes.uploads().values_list("pages", flat=True).iterator(1) for url in pages}
-    with caching.in_folder(Path(settings.VAR_DIR) / "site-prints") as prints:
+    with pdf_cache.in_folder(Path(settings.VAR_DIR) / "site-prints") as prints:
         for _ in range(_TRIES):
             known = setting.read(timezone.localdate())
             pages = catalog.listing(known)

@@ -12,9 +12,9 @@ from nerima_core.common.views import local_url
 from nerima_core.common.year_input import requested_year
 from nerima_core.notices.models import Job
 from nerima_core.organization.models import Ward
-from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.menu import in_menu
+from nerima_core.web.service_views import ActionView, ServiceFormView
 from nerima_privacy.public.models import SiteExport
 from nerima_privacy.public.site import changes, services
 from nerima_privacy.public.site.forms import SiteForm

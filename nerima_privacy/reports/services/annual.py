@@ -12,13 +12,13 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.municipality import current
 from nerima_core.common.validators import MAX_TEXT
 from nerima_core.common.wareki import format_date
-from nerima_core.dispatches.services import approvals, issues
-from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
-from nerima_core.files import issued
+from nerima_core.dispatches.services import approvals, issuance
+from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.files import issued_pdfs
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
-from nerima_core.organization import modules, rules
+from nerima_core.history.write_context import Actor
+from nerima_core.organization import features, rules
 from nerima_privacy.reports import checks, sheets
 from nerima_privacy.reports.annual import data_of
 from nerima_privacy.reports.facts import Facts, facts_of
@@ -50,7 +50,7 @@ def edit_annual_report(year: int, *, texts: Mapping[str, str], lock: int, actor:
     given = {key: _typed(texts[key]) for key in BLOCKS if key in texts}
     if faults := _faults(given):
         raise ValidationError(faults)
-    hidden = {key: text for key, text in report.texts.items() if not modules.is_on(key)}
+    hidden = {key: text for key, text in report.texts.items() if not features.is_on(key)}
     report.texts = hidden | {key: text for key, text in given.items() if text != usual[key]}
     report.store_as(actor, action="edit_annual_report")
     approvals.void(PAPER_KIND, report, actor=actor, action="edit_annual_report")
@@ -82,7 +82,7 @@ def issue_annual_report(
     lock: int,
     on: date,
     actor: Actor,
-    particulars: Particulars = NO_PARTICULARS,
+    particulars: IssueDetails = NO_PARTICULARS,
 ) -> AnnualReport:
     """運用状況の発行: frozen with its figures, its words and the wording of the day, and kept as PDF; `on` is today.
 
@@ -103,12 +103,12 @@ def issue_annual_report(
     layouts = sheets.wording_of(report)
     anchor = Anchor.now(timezone.now()).printed
     given = {"particulars": replace(particulars, sent_on=issued_on), "options": {"remark": report.remark}}
-    with issues.issue(PAPER_KIND, report, on=on, actor=actor, **given):
+    with issuance.issue(PAPER_KIND, report, on=on, actor=actor, **given):
         report.printed = {"sheet": told, "data": data_of(facts), "layouts": layouts, "anchor": anchor}
         report.printed["explains_anchor"] = bool(anchor)  # a report of an earlier release prints as it was issued
         report.status, report.issued_on = ReportStatus.ISSUED, issued_on
         report.store_as(actor, action="issue_annual_report", reason=report.remark)
-    issued.keep(sheets.CODE, report, actor=actor)
+    issued_pdfs.keep(sheets.CODE, report, actor=actor)
     return report
 
 
@@ -135,7 +135,7 @@ def awaits_table(facts: Facts) -> bool:
     """Whether 表6 has to be published before the report is issued."""
     # A year from before the move may have no case to print, and an empty 表6 would say that there was none.
     prints_no_case = not facts.incident_count and is_before_the_move(facts)
-    return facts.table.issued_on is None and not prints_no_case and modules.is_on("incidents")
+    return facts.table.issued_on is None and not prints_no_case and features.is_on("incidents")
 
 
 def _require_ready(facts: Facts, found: Sequence[checks.Check], remark: str) -> None:

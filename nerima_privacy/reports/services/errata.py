@@ -7,7 +7,7 @@ from django.db import transaction
 
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_privacy.reports import errata
 from nerima_privacy.reports.corrections import corrections

@@ -9,9 +9,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_privacy.reports.models import CommissionMatter
 
 
@@ -29,7 +29,7 @@ def edit_matter(
     matter: CommissionMatter, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor
 ) -> CommissionMatter:
     """対応の編集. Raises StaleEdit, ValidationError."""
-    row = locked(matter, actor, "edit_matter")
+    row = lock_and_authorize(matter, actor, "edit_matter")
     row.check_lock(lock)
     _require_past(on, received_on=values.get("received_on", row.received_on))
     return row.store_as(actor, action="edit_matter", **values)
@@ -40,7 +40,7 @@ def answer_matter(
     matter: CommissionMatter, *, answered_on: date, answer: str, lock: int, on: date, actor: Actor
 ) -> CommissionMatter:
     """回答・提出の記入; a later one takes its place. Raises StaleEdit, ValidationError."""
-    row = locked(matter, actor, "answer_matter")
+    row = lock_and_authorize(matter, actor, "answer_matter")
     row.check_lock(lock)
     _require_past(on, answered_on=answered_on)
     return row.store_as(actor, action="answer_matter", answered_on=answered_on, answer=answer)

@@ -9,7 +9,7 @@ from councils.meetings.notifications import tell_secretariat
 from councils.models import MeetingPaper
 from councils.papers.services import edit_paper
 from nerima_core.files.services import content_of
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_privacy.reports.agenda_matters import Report
 from nerima_privacy.reports.models import AnnualReport

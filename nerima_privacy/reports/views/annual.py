@@ -14,22 +14,23 @@ from django.views.decorators.http import require_GET
 
 from incidents.models import IncidentKind
 from incidents.publication.services.yearly_tables import publish_yearly_table
-from nerima_core.common import charts, exporting, fiscal_year
-from nerima_core.common.exporting import Export
-from nerima_core.common.pictures import exported_label
-from nerima_core.common.repeated_reads import shares_reads
-from nerima_core.common.tables.figures import FigureText
-from nerima_core.common.views import go_to
+from nerima_core.common import charts, fiscal_year, list_exports
+from nerima_core.common.chart_tables import exported_label
+from nerima_core.common.list_exports import Export
+from nerima_core.common.request_cache import with_request_cache
+from nerima_core.common.tables.numeric_cells import FigureText
+from nerima_core.common.views import htmx_redirect
 from nerima_core.dispatches.views.mixins import IssueMixin
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.printing import catalog, output
-from nerima_core.printing.answering import answer_pdf
 from nerima_core.printing.errors import NoLayout
-from nerima_core.web.editing import ServiceFormView
-from nerima_core.web.refusals import refusals_as_message
+from nerima_core.printing.responses import pdf_response
+from nerima_core.web.error_handling import errors_to_message
 from nerima_core.web.routes import may_follow
+from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.word import word_response
 from nerima_privacy.reports import errata, sheets, trends
+from nerima_privacy.reports.carry_over_forms import ReportFiguresForm
 from nerima_privacy.reports.checks import checks, mismatches, open_figures
 from nerima_privacy.reports.corrections import corrections
 from nerima_privacy.reports.exports import FIGURES, INCIDENTS, figure_rows
@@ -37,10 +38,9 @@ from nerima_privacy.reports.facts import Facts, facts_of
 from nerima_privacy.reports.forms import EditReportForm, IssueReportForm
 from nerima_privacy.reports.links import links_of
 from nerima_privacy.reports.models import AnnualReport
-from nerima_privacy.reports.moving_forms import ReportFiguresForm
 from nerima_privacy.reports.provenance import CARRIED_OVER, PROVISIONAL, Declarations
 from nerima_privacy.reports.services import annual as services
-from nerima_privacy.reports.services.moving_in import enter_report_figures
+from nerima_privacy.reports.services.carry_over import enter_report_figures
 from nerima_privacy.reports.steps import ACTIONS, Preparation
 from nerima_privacy.reports.texts import shown_text
 from nerima_privacy.reports.years import choose_year
@@ -50,7 +50,7 @@ _TABLE_6 = "incidents"  # `?table=`
 
 
 @require_GET
-@shares_reads
+@with_request_cache
 def annual_report(request: HttpRequest) -> HttpResponse:
     """運用状況: as it was issued, else as the registers are now; every figure leads to the list that it counts."""
     today = timezone.localdate()
@@ -59,9 +59,9 @@ def annual_report(request: HttpRequest) -> HttpResponse:
     declarations = Declarations()
     facts = facts_of(year, declarations=declarations)
     told = report.printed["sheet"] if report.printed else sheets.as_it_stands(report, facts)
-    if exporting.asked(request) and not year_error:
+    if list_exports.asked(request) and not year_error:
         appeals = report.printed["data"]["appeals"] if report.printed else facts.provenance.number("appeals")
-        return exporting.answer(request, _export(request, told, appeals, year), AnnualReport.objects.all())
+        return list_exports.answer(request, _export(request, told, appeals, year), AnnualReport.objects.all())
     compared = trends.years_up_to(year, 2)
     links = {code: url for code, url in links_of(facts).items() if may_follow(request.user, url)}
     paper, found = _paper(report, told, links), checks(facts, told)
@@ -79,7 +79,7 @@ def annual_report(request: HttpRequest) -> HttpResponse:
         "errata": published,
         "unpublished": errata.unpublished(differences, published),
         "outdated": errata.outdated(differences, published),
-        "kinds": _kinds(facts) if modules.is_on("incidents") else [],
+        "kinds": _kinds(facts) if features.is_on("incidents") else [],
         "lines": trends.lines(compared, declarations),
         "exports": _menu(request),
         "may": may,
@@ -109,7 +109,7 @@ def _kinds(facts: Facts) -> list[dict[str, Any]]:
 
 def _menu(request: HttpRequest) -> list[dict[str, Any]]:
     """書き出す: the figures, and 表6 with its words."""
-    (figures,) = exporting.menu(request)
+    (figures,) = list_exports.menu(request)
     table = [(words, f"{url}&table={_TABLE_6}") for words, url in figures["links"]]
     return [figures | {"label": "件数の集計"}, {"label": "事故の年度別一覧", "links": table}]
 
@@ -119,7 +119,7 @@ def _export(request: HttpRequest, told: dict[str, Any], appeals: int | None, yea
     title, columns = ("事務処理ミスの年度の表", INCIDENTS) if is_table_6 else ("運用状況", FIGURES)  # released
     incidents = told["incidents"]["rows"] if told["incidents"] else ()
     rows = incidents if is_table_6 else figure_rows(told, appeals)
-    return exporting.of(title, columns, rows, fiscal_year.last_day(year))
+    return list_exports.of(title, columns, rows, fiscal_year.last_day(year))
 
 
 @require_GET
@@ -131,7 +131,7 @@ def print_annual_report(request: HttpRequest, year: int) -> HttpResponse:
         content = output.print_one(catalog.get(sheets.CODE), report, timezone.localdate(), allow_missing)
         return content if request.GET.get("as_issued") == "1" else errata.appended(content, report, allow_missing)
 
-    return answer_pdf(request, printed, name=f"annual-report-{year}", record=report, back=report.get_absolute_url())
+    return pdf_response(request, printed, name=f"annual-report-{year}", record=report, back=report.get_absolute_url())
 
 
 @require_GET
@@ -207,11 +207,11 @@ class IssueAnnualReportView(IssueMixin, ReportFormView):
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "publish_table" not in request.POST:
             return super().post(request, *args, **kwargs)
-        with refusals_as_message(request):
+        with errors_to_message(request):
             table = publish_yearly_table(self.kwargs["year"], on=self.today, actor=self.user)
             messages.success(request, f"{table}を公表しました。")
             return super().post(request, *args, **kwargs)
-        return go_to(request, self.get_back_url())
+        return htmx_redirect(request, self.get_back_url())
 
     @cached_property
     def preparation(self) -> Preparation:
@@ -238,8 +238,8 @@ def annual_report_trends(request: HttpRequest) -> HttpResponse:
     last, choices, year_error = choose_year(request.GET.get("year", ""), timezone.localdate())
     years = trends.years_up_to(last)
     found = trends.lines(years)
-    if exporting.asked(request) and not year_error:
-        return exporting.answer(request, _trends_export(found, years), AnnualReport.objects.all())
+    if list_exports.asked(request) and not year_error:
+        return list_exports.answer(request, _trends_export(found, years), AnnualReport.objects.all())
     context = {
         "label": fiscal_year.label(last),
         "choices": choices,
@@ -248,7 +248,7 @@ def annual_report_trends(request: HttpRequest) -> HttpResponse:
         "years": [(year, fiscal_year.label(year).removesuffix("年度")) for year in years],
         "lines": found,
         "pictures": [(line, trends.picture(line, years)) for line in found if line.code in trends.PICTURES],
-        "exports": exporting.menu(request),
+        "exports": list_exports.menu(request),
     }
     return render(request, "reports/annual_report_trends.html", context)
 

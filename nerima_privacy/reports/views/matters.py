@@ -7,26 +7,26 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from nerima_core.common import exporting, fiscal_year, regime
-from nerima_core.common.tables.figures import FigureText
+from nerima_core.common import fiscal_year, list_exports, regime
+from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_core.organization import rules
 from nerima_core.web.columns import Column, state_column
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.filters import ChipFilter, select_box
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ServiceFormView
 from nerima_privacy.reports import answers
+from nerima_privacy.reports.commission_visits.drafts import improvement_report
 from nerima_privacy.reports.facts import facts_of
 from nerima_privacy.reports.forms import AnswerMatterForm, EditMatterForm, MatterForm
 from nerima_privacy.reports.links import links_of
 from nerima_privacy.reports.models import CommissionMatter, MatterKind
 from nerima_privacy.reports.services import matters as services
-from nerima_privacy.reports.visits.drafts import improvement_report
 from nerima_privacy.reports.years import choose_year
 
 ANSWERS = [
-    exporting.Column("区分", lambda row: row.part),
-    exporting.Column("項目", lambda row: row.question),
-    exporting.Column("回答", lambda row: FigureText(row.text)),
+    list_exports.Column("区分", lambda row: row.part),
+    list_exports.Column("項目", lambda row: row.question),
+    list_exports.Column("回答", lambda row: FigureText(row.text)),
 ]
 # `?of=`: which of the yearly questions.
 QUESTIONS = {
@@ -102,9 +102,9 @@ def commission_answers(request: HttpRequest) -> HttpResponse:
     title, questions = QUESTIONS[asked]
     facts = facts_of(year)
     found = questions(facts, links_of(facts))
-    if exporting.asked(request) and not year_error:
-        export = exporting.of(f"{fiscal_year.label(year)}の{title}", ANSWERS, found, facts.last_day)
-        return exporting.answer(request, export, CommissionMatter.objects.all())
+    if list_exports.asked(request) and not year_error:
+        export = list_exports.of(f"{fiscal_year.label(year)}の{title}", ANSWERS, found, facts.last_day)
+        return list_exports.answer(request, export, CommissionMatter.objects.all())
     context = {
         "title": title,
         "label": fiscal_year.label(year),
@@ -113,6 +113,6 @@ def commission_answers(request: HttpRequest) -> HttpResponse:
         "year_error": year_error,
         "rows": found,
         "is_before_the_act": asked == "enforcement" and regime.on(facts.last_day).regime != regime.Regime.ACT,
-        "exports": exporting.menu(request),
+        "exports": list_exports.menu(request),
     }
     return render(request, "reports/commission_answers.html", context)

@@ -5,8 +5,8 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from nerima_core.common import exporting, fiscal_year
-from nerima_core.common.pictures import COLUMNS, rows
+from nerima_core.common import fiscal_year, list_exports
+from nerima_core.common.chart_tables import COLUMNS, rows
 from nerima_privacy.reports.models import AnnualReport
 from nerima_privacy.reports.pictures import pictures
 from nerima_privacy.reports.years import choose_year
@@ -19,9 +19,9 @@ def annual_report_pictures(request: HttpRequest) -> HttpResponse:
     year, years, year_error = choose_year(request.GET.get("year", ""), today)
     found = pictures(year, today)
     last_day = fiscal_year.last_day(year)
-    if exporting.asked(request) and not year_error:
-        export = exporting.of("運用状況のグラフ", COLUMNS, rows(found), min(last_day, today))
-        return exporting.answer(request, export, AnnualReport.objects.all())
+    if list_exports.asked(request) and not year_error:
+        export = list_exports.of("運用状況のグラフ", COLUMNS, rows(found), min(last_day, today))
+        return list_exports.answer(request, export, AnnualReport.objects.all())
     context = {
         "label": fiscal_year.label(year),
         "year": year,
@@ -29,6 +29,6 @@ def annual_report_pictures(request: HttpRequest) -> HttpResponse:
         "year_error": year_error,
         "is_running": last_day >= today,
         "pictures": found,
-        "exports": exporting.menu(request),
+        "exports": list_exports.menu(request),
     }
     return render(request, "reports/annual_report_pictures.html", context)

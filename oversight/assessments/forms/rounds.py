@@ -8,7 +8,7 @@ from django import forms
 from disclosures.cases.forms.parts import DayForm
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.files.forms import CheckedFileField
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field
 from oversight.assessments.keeping import SHEET
 from oversight.assessments.models import Assessment, AssessmentPolicy, Occasion
 from oversight.assessments.models.assessments import LEVEL_CHOICES
@@ -25,21 +25,21 @@ def _level(label: str, first: str, *, required: bool) -> forms.TypedChoiceField:
     return forms.TypedChoiceField(label=label, choices=choices, coerce=int, empty_value=None, required=required)
 
 
-class StartAssessmentForm(CaseForm):
+class StartAssessmentForm(TwoColumnForm):
     """しきい値判断と評価の開始."""
 
     occasion = forms.ChoiceField(
         label="実施理由",
         choices=[("", "選択してください"), *[one for one in Occasion.choices if one[0] != Occasion.AGAIN]],
     )
-    judged_on = day_box("しきい値判断の日", help_text="この日の人数から、評価の種類が決まります。")
-    planned_on = day_box("計画管理書の日", required=False)
+    judged_on = date_field("しきい値判断の日", help_text="この日の人数から、評価の種類が決まります。")
+    planned_on = date_field("計画管理書の日", required=False)
     level = _level("評価の種類", "しきい値判断のとおり", required=False)
-    change_on = day_box(
+    change_on = date_field(
         "変更の開始日", required=False, help_text="重要な変更の場合に入力します。評価書はこの日より前に公表します。"
     )
     is_emergency = forms.BooleanField(label="災害等の緊急時のため、事後に評価する（規則第9条第2項）", required=False)
-    occasion_note = text_box("実施理由の詳細", required=False, help_text="例：変更の内容")
+    occasion_note = textarea_field("実施理由の詳細", required=False, help_text="例：変更の内容")
     optional_notes = {"change_on": "重要な変更のときは必須", "level": "評価の義務がないときは必須"}
 
     def __init__(self, *args: Any, is_assessed: bool, **kwargs: Any) -> None:
@@ -52,35 +52,35 @@ class StartAssessmentForm(CaseForm):
             self.fields["change_on"].widget = forms.HiddenInput()
 
 
-class HearingForm(LockedForm):
+class HearingForm(TwoColumnLockForm):
     """公示と意見聴取."""
 
     VALUES = HEARING_FIELDS
     optional_notes = {"short_hearing_reason": "短縮するときは必須"}
 
-    heard_from = day_box("公示日（意見聴取の初日）")
-    heard_until = day_box("意見聴取の末日")
-    short_hearing_reason = text_box(
+    heard_from = date_field("公示日（意見聴取の初日）")
+    heard_until = date_field("意見聴取の末日")
+    short_hearing_reason = textarea_field(
         "期間を短縮した理由",
         2,
         required=False,
         help_text=localize_lazy("30日（区の方針がそれより長い場合は、その日数）に満たない場合に入力します。"),
     )
-    heard_opinions = text_box(
+    heard_opinions = textarea_field(
         "住民等の意見と対応",
         required=False,
         help_text="意見の件数と評価書の見直しの内容。提出の登録でも入力できます。氏名は入力しないでください。",
     )
 
 
-class ReviewForm(LockedForm):
+class ReviewForm(TwoColumnLockForm):
     """第三者点検."""
 
     VALUES = REVIEW_FIELDS
 
-    reviewed_on = day_box("点検の日")
+    reviewed_on = date_field("点検の日")
     review_body = forms.CharField(label="点検した機関", max_length=100)
-    review_opinions = text_box("点検の意見と対応", required=False)
+    review_opinions = textarea_field("点検の意見と対応", required=False)
     printed_name = forms.CharField(label="第三者点検事務名", max_length=200, help_text="運用状況の表に印字する名称")
     printed_departments = forms.CharField(
         label="所管課名", max_length=300, help_text="運用状況の表に印字する名称。連名は「／」で区切ります。"
@@ -97,7 +97,7 @@ class ReviewForm(LockedForm):
         return shown
 
 
-class StepDayForm(DayForm, LockedForm):
+class StepDayForm(DayForm, TwoColumnLockForm):
     """提出, 公表: of which only the day is asked, under the name that its service takes."""
 
 
@@ -108,7 +108,7 @@ class SubmissionForm(StepDayForm):
         super().__init__(*args, **kwargs)
         if lacks_opinions:
             hint = "まだ入力されていません。意見がなかった場合は、その旨を入力します。氏名は入力しないでください。"
-            self.fields["heard_opinions"] = text_box("住民等の意見と対応", required=False, help_text=hint)
+            self.fields["heard_opinions"] = textarea_field("住民等の意見と対応", required=False, help_text=hint)
         for level in missing:
             self.fields[f"sheet_{level}"] = CheckedFileField(label=sheet_name(level), purpose=SHEET)
 
@@ -119,31 +119,31 @@ class PublicationForm(StepDayForm):
     is_shown = forms.BooleanField(label="評価書を、このシステムの公表ページに掲載する", required=False)
 
 
-class ShowForm(CaseForm):
+class ShowForm(TwoColumnForm):
     """公表ページへの掲載."""
 
     is_shown = forms.BooleanField(label="掲載する（現在の内容と、最後に添付した評価書）", required=False, initial=True)
-    opinions_to = text_box("意見の提出先と方法", required=False, help_text="そのまま公表されます。")
+    opinions_to = textarea_field("意見の提出先と方法", required=False, help_text="そのまま公表されます。")
     optional_notes = {"opinions_to": "意見募集を掲載するときは必須"}
 
 
-class PastForm(CaseForm):
+class PastForm(TwoColumnForm):
     """What the papers of an assessment say; all may stay empty but one day."""
 
     VALUES = PAST_FIELDS
     optional_notes = {"review_body": "点検の日があるときは必須"}
 
-    planned_on = day_box("計画管理書の日", required=False)
-    judged_on = day_box("しきい値判断の日", required=False)
-    heard_from = day_box("意見聴取の初日", required=False)
-    heard_until = day_box("意見聴取の末日", required=False)
-    reviewed_on = day_box("第三者点検の日", required=False)
+    planned_on = date_field("計画管理書の日", required=False)
+    judged_on = date_field("しきい値判断の日", required=False)
+    heard_from = date_field("意見聴取の初日", required=False)
+    heard_until = date_field("意見聴取の末日", required=False)
+    reviewed_on = date_field("第三者点検の日", required=False)
     review_body = forms.CharField(label="点検した機関", max_length=100, required=False)
-    submitted_on = day_box("委員会へ提出した日", required=False)
-    published_on = day_box("公表した日", required=False)
-    short_hearing_reason = text_box("意見聴取の期間を短縮した理由", 2, required=False)
-    heard_opinions = text_box("住民等の意見と対応", 2, required=False)
-    review_opinions = text_box("点検の意見と対応", 2, required=False)
+    submitted_on = date_field("委員会へ提出した日", required=False)
+    published_on = date_field("公表した日", required=False)
+    short_hearing_reason = textarea_field("意見聴取の期間を短縮した理由", 2, required=False)
+    heard_opinions = textarea_field("住民等の意見と対応", 2, required=False)
+    review_opinions = textarea_field("点検の意見と対応", 2, required=False)
     printed_name = forms.CharField(label="第三者点検事務名（印字どおり）", max_length=200, required=False)
     printed_departments = forms.CharField(
         label="所管課名（印字どおり）", max_length=300, required=False, help_text="連名は「／」で区切ります。"
@@ -165,19 +165,19 @@ class TakeOverForm(PastForm):
     field_order = ("occasion", "level")
 
 
-class CorrectAssessmentForm(PastForm, LockedForm):
+class CorrectAssessmentForm(PastForm, TwoColumnLockForm):
     """評価の記録の訂正."""
 
     opens_all = True
 
-    reason = text_box("訂正の理由", 2)
+    reason = textarea_field("訂正の理由", 2)
 
 
-class SheetForm(CaseForm):
+class SheetForm(TwoColumnForm):
     """評価書の添付."""
 
     level = _level("評価書の種類", "選択してください", required=True)
-    dated_on = day_box("評価書の日付")
+    dated_on = date_field("評価書の日付")
     note = forms.CharField(
         label="版の説明", max_length=100, required=False, help_text="例：公示した案、点検後の修正、提出版"
     )

@@ -14,9 +14,9 @@ from nerima_core.common.explicit_answers import yes_or_no
 from nerima_core.common.validators import reason_text
 from nerima_core.common.values import listed
 from nerima_core.organization import rules
+from nerima_core.organization.feature_fields import hide_links
 from nerima_core.organization.models import Department, User
-from nerima_core.organization.module_fields import hide_links
-from nerima_core.web.forms import CaseForm, LockedForm, area, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field, textarea_widget
 from oversight.assessments.models import AssessedWork, Exemption
 from oversight.assessments.models.choices import NetworkUse
 from oversight.assessments.services.works import END_FIELDS, WORK_FIELDS
@@ -30,7 +30,7 @@ class FilesField(forms.CharField):
     """個人情報ファイル, a line each; cleans to the files of the register."""
 
     def __init__(self, **kwargs: Any) -> None:
-        super().__init__(widget=area(3), required=False, validators=[reason_text], **kwargs)
+        super().__init__(widget=textarea_widget(3), required=False, validators=[reason_text], **kwargs)
         self.one = RegisteredField("personal_file", label="個人情報ファイル", of_what="名称")
 
     def clean(self, value: Any) -> Any:
@@ -45,7 +45,7 @@ class FilesField(forms.CharField):
         return "\n".join(self.one.prepare_value(file) for file in value)
 
 
-class AssessedWorkForm(CaseForm):
+class AssessedWorkForm(TwoColumnForm):
     """事務."""
 
     VALUES = WORK_FIELDS
@@ -59,7 +59,7 @@ class AssessedWorkForm(CaseForm):
         label="特定個人情報ファイル",
         help_text="台帳にある個人情報ファイルの名称。1行に1つ。名称の一部でも指定できます。",
     )
-    held_from = day_box(
+    held_from = date_field(
         "ファイルの保有開始日",
         required=False,
         help_text="今後保有する場合に入力します。評価書はこの日より前に公表します。",
@@ -93,7 +93,7 @@ def _figure(label: str, help_text: str) -> forms.IntegerField:
     )
 
 
-class FiguresForm(CaseForm):
+class FiguresForm(TwoColumnForm):
     """The two figures of the しきい値判断."""
 
     persons = _figure("対象人数（人）", "事務のすべての特定個人情報ファイルに記録されている本人の数")
@@ -117,10 +117,10 @@ class RegisterWorkForm(FiguresForm, AssessedWorkForm):
         self.fields["department"].label_from_instance = lambda department: department.full_name
 
 
-class EditWorkForm(AssessedWorkForm, LockedForm):
+class EditWorkForm(AssessedWorkForm, TwoColumnLockForm):
     """事務の編集; the office names all departments."""
 
-    departments = text_box("所管課", 2, help_text="連名の順に、改行か「、」で区切ります。")
+    departments = textarea_field("所管課", 2, help_text="連名の順に、改行か「、」で区切ります。")
     field_order = ("name", "departments")
 
     def __init__(self, *args: Any, for_office: bool, **kwargs: Any) -> None:
@@ -145,16 +145,16 @@ class EditWorkForm(AssessedWorkForm, LockedForm):
         return list(dict.fromkeys(names))
 
 
-class EndWorkForm(LockedForm):
+class EndWorkForm(TwoColumnLockForm):
     """事務の終わり."""
 
     VALUES = END_FIELDS
 
-    ended_on = day_box("事務の終了日", required=False)
-    end_notified_on = day_box(
+    ended_on = date_field("事務の終了日", required=False)
+    end_notified_on = date_field(
         "終了を委員会へ通知した日", required=False, help_text="個人情報保護委員会へ（規則第16条）"
     )
-    unpublished_on = day_box(
+    unpublished_on = date_field(
         "評価書の公表の終了日", required=False, help_text="事務の終了後、少なくとも3年間は公表します。"
     )
 
@@ -165,13 +165,13 @@ class CountWorkForm(FiguresForm):
     optional_notes = dict.fromkeys(("persons", "handlers"), "少なくとも一方は必須")
     field_order = ("counted_on",)
 
-    counted_on = day_box("基準日", initial=timezone.localdate)
+    counted_on = date_field("基準日", initial=timezone.localdate)
     note = forms.CharField(label="算定方法・注記", max_length=200, required=False)
 
 
-class LookForm(CaseForm):
+class LookForm(TwoColumnForm):
     """年1回の見直し."""
 
-    looked_on = day_box("見直した日", initial=timezone.localdate)
+    looked_on = date_field("見直した日", initial=timezone.localdate)
     needs_correction = yes_or_no("見直しの結果", yes="評価書の修正が必要", no="修正は不要")
-    note = text_box("変更点", required=False, help_text="修正が必要な場合は、必ず入力します。")
+    note = textarea_field("変更点", required=False, help_text="修正が必要な場合は、必ず入力します。")

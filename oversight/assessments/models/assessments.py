@@ -12,7 +12,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.files.models import StoredFile
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
-from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 from oversight.assessments.models.choices import LEVELS, AssessmentStatus, Occasion
 from oversight.assessments.models.works import AssessedWork
 
@@ -188,7 +188,7 @@ class AssessmentSheet(TrackedModel):
     file = models.ForeignKey(StoredFile, models.PROTECT, related_name="+", verbose_name="ファイル")
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "評価書の版"
@@ -208,7 +208,7 @@ class YearlyLook(TrackedModel):
     note = models.TextField("変更点", blank=True, validators=[reason_text])
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "評価書の見直し"

@@ -2,10 +2,10 @@
 
 from django.db import models
 
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 
 # What can be assessed; Level.NONE is no assessment. Each as its 評価書 and the tables of the 運用状況 call it.
-LEVELS = {Level.BASIC: "基礎項目", Level.PRIORITY: "重点項目", Level.ALL: "全項目"}
+LEVELS = {AssessmentLevel.BASIC: "基礎項目", AssessmentLevel.PRIORITY: "重点項目", AssessmentLevel.ALL: "全項目"}
 
 
 class Exemption(models.TextChoices):

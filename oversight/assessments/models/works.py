@@ -7,10 +7,10 @@ from typing import Self
 from django.db import models
 from django.db.models import F, Q
 
-from nerima_core.common.pages import HasPage
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 from oversight.assessments.models.choices import Counted, Exemption, NetworkUse
@@ -18,7 +18,7 @@ from registry.activities.models import Activity
 from registry.file_register.models import PersonalFile
 
 
-class AssessedWorkQuerySet(StandingQuerySet):
+class AssessedWorkQuerySet(SoftDeleteQuerySet):
     """Reads of the 事務."""
 
     def as_of(self, day: date) -> Self:
@@ -105,7 +105,7 @@ class WorkDepartment(DepartmentScoped, TrackedModel):
     position = models.PositiveSmallIntegerField("連名の順", default=0)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "事務の所管課"
@@ -133,7 +133,7 @@ class WorkFile(TrackedModel):
     )
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "事務の個人情報ファイル"
@@ -152,7 +152,7 @@ class WorkFile(TrackedModel):
         return f"{self.work} ― {self.file}"
 
 
-class WorkFigureQuerySet(StandingQuerySet):
+class WorkFigureQuerySet(SoftDeleteQuerySet):
     """Reads of the figures."""
 
     def as_of(self, day: date) -> Self:

@@ -7,9 +7,9 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from oversight.assessments.models import (
     AssessedWork,
     Assessment,
@@ -18,7 +18,7 @@ from oversight.assessments.models import (
     Occasion,
 )
 from oversight.assessments.procedure import least_hearing_days, missing_before, missing_sheets, sheet_name
-from oversight.assessments.services.hand_overs import handing_on
+from oversight.assessments.services.notifications import handing_on
 from oversight.assessments.services.rows import locked, locked_assessment, require_past, set_values
 from oversight.assessments.standing import standings
 
@@ -169,9 +169,9 @@ def _require_fitting(occasion: str, newest: Assessment | None, change_on: date |
         raise ValidationError({"change_on": words})
 
 
-def _chosen(level: int | None, least: Level) -> int:
+def _chosen(level: int | None, least: AssessmentLevel) -> int:
     """What is done: the duty or more."""
-    if level is None and least == Level.NONE:
+    if level is None and least == AssessmentLevel.NONE:
         raise ValidationError({"level": "評価は義務づけられていません。任意で実施する場合は、種類を選択してください。"})
     if level is not None and level < least:
         raise ValidationError({"level": f"しきい値判断の結果は、{least.label}です。"})

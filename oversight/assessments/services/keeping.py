@@ -5,7 +5,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from oversight.assessments.models import AssessedWork, Counted, WorkFigure, YearlyLook
 from oversight.assessments.services.rows import locked, remove_part, require_past
 

@@ -7,7 +7,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from oversight.assessments.models import AssessedWork, Assessment, AssessmentStatus
 from oversight.assessments.services.assessing import HEARING_FIELDS, REVIEW_FIELDS
 from oversight.assessments.services.rows import locked, locked_assessment, require_past, set_values

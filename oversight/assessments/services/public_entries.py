@@ -6,7 +6,7 @@ from django.db import transaction
 from nerima_core.common.wareki import format_date
 from nerima_core.files.gate.services import require_cleared
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from oversight.assessments.models import Assessment, AssessmentStatus
 from oversight.assessments.procedure import sheet_levels
 from oversight.assessments.services.assessing import printed_names

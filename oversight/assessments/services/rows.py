@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import locks
 from oversight.assessments.models import AssessedWork, Assessment, AssessmentStatus
 
@@ -27,7 +27,7 @@ class NotRunning(DomainError):
 
 def locked(work: AssessedWork, actor: Actor, action: str) -> AssessedWork:
     """The 事務 as it stands, kept from others until the transaction ends. Raises NotPermitted, RowGone."""
-    work = locks.locked(work, actor, action)
+    work = locks.lock_and_authorize(work, actor, action)
     if work.is_removed:
         raise RowGone
     return work

@@ -8,10 +8,10 @@ from nerima_core.files.forms import Upload
 from nerima_core.files.services import store
 from nerima_core.files.storage import digest_of
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from oversight.assessments.keeping import SHEET
 from oversight.assessments.models import Assessment, AssessmentSheet, AssessmentStatus
-from oversight.assessments.services.hand_overs import handing_on
+from oversight.assessments.services.notifications import handing_on
 from oversight.assessments.services.rows import locked, remove_part, require_past
 
 

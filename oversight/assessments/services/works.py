@@ -12,7 +12,7 @@ from incidents.cases.tying import tied
 from nerima_core.common.wareki import BLANK, format_date
 from nerima_core.exchange.departments import DepartmentBook
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
 from oversight.assessments.models import AssessedWork, WorkDepartment, WorkFile

@@ -7,12 +7,12 @@ from django.shortcuts import get_object_or_404
 from django.utils.functional import cached_property
 
 from nerima_core.organization import rules
-from nerima_core.web.editing import ServiceFormView
-from nerima_core.web.steps import awaited
+from nerima_core.web.service_views import ServiceFormView
+from nerima_core.web.steps import blocking_step
 from oversight.assessments.models import AssessedWork
 from oversight.assessments.services.rows import NotRunning
 from oversight.assessments.standing import standings
-from oversight.assessments.steps import GO_ON, SHEET, Progress
+from oversight.assessments.steps import GO_ON, SHEET, AssessmentProgress
 
 _IN_A_ROW = ["count_assessed_work", "start_assessment", SHEET, "hear_assessment", "publish_assessment"]
 
@@ -39,7 +39,7 @@ class WorkFormView(ServiceFormView):
             if standing.step and standing.step.warning:
                 messages.warning(self.request, standing.step.warning)
             may = rules.allowed(self.user, _IN_A_ROW, work) if self.goes_on and GO_ON in self.request.GET else ()
-            if (step := awaited(Progress(standing, may, self.today).steps())) and step.button:
+            if (step := blocking_step(AssessmentProgress(standing, may, self.today).steps())) and step.button:
                 url = step.button.url
                 if url.startswith(self.request.path) and not standing.running:  # the same form again
                     messages.warning(self.request, f"続けて、{step.note}。")

@@ -4,7 +4,7 @@ What is due follows from the whole of a 事務 and is no column: the list reads 
 """
 
 from nerima_core.common.text import search_key
-from nerima_core.web.columns import Column, Kind, days_left_column
+from nerima_core.web.columns import Column, ColumnKind, days_left_column
 from nerima_core.web.filters import ParameterFilter, SearchFilter, SelectFilter, YearParameter
 from nerima_core.web.lists import ListView
 from oversight.assessments.models import LEVELS, AssessedWork
@@ -90,10 +90,10 @@ class AssessedWorkListView(ListView):
             Column(
                 "現在の評価", lambda row: row.newest.kind_words if row.newest else "なし", export_label="いまの評価"
             ),
-            Column("公表した日", lambda row: row.newest and row.newest.published_on, kind=Kind.DATE),
+            Column("公表した日", lambda row: row.newest and row.newest.published_on, kind=ColumnKind.DATE),
             Column(
                 "要対応事項", lambda row: row.points[0].words if row.points else "なし", export_label="つぎに行うこと"
             ),
-            Column("期限", lambda row: row.points[0].last if row.points else None, "nowrap", kind=Kind.DATE),
+            Column("期限", lambda row: row.points[0].last if row.points else None, "nowrap", kind=ColumnKind.DATE),
             days_left_column("残り", lambda row: row.points[0].last if row.points else None, self.day),
         ]

@@ -3,9 +3,9 @@
 from collections.abc import Callable
 from datetime import date
 
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.common.wareki import format_date
-from nerima_core.web.columns import DATE, Column, Kind
+from nerima_core.web.columns import DATE, Column, ColumnKind
 from nerima_core.web.lists import ListView
 from oversight.assessments.models import AssessedWork
 from oversight.assessments.points import RENEWAL_YEARS, years_after
@@ -18,7 +18,7 @@ def _name(row: Standing, day: date) -> str:
     return f"{row.work.name}【{format_date(ended_on)}終了】" if ended_on and ended_on <= day else str(row.work.name)
 
 
-def _day_columns(label: str, lowest: Level) -> list[Column]:
+def _day_columns(label: str, lowest: AssessmentLevel) -> list[Column]:
     """Every round includes the 基礎項目評価, so a round counts for its own level and those below."""
 
     def last(row: Standing) -> date | None:
@@ -29,7 +29,7 @@ def _day_columns(label: str, lowest: Level) -> list[Column]:
         return years_after(day, RENEWAL_YEARS) if is_owed and (day := last(row)) else None
 
     days: dict[str, Callable[[Standing], date | None]] = {"前回実施日": last, "次回実施予定日": following}
-    return [Column(f"{label} {words}", value, DATE, kind=Kind.DATE) for words, value in days.items()]
+    return [Column(f"{label} {words}", value, DATE, kind=ColumnKind.DATE) for words, value in days.items()]
 
 
 def _remarks(row: Standing) -> str:
@@ -59,11 +59,11 @@ class AssessmentPlanView(ListView):
                 "事務の名称", lambda row: _name(row, self.day), "nowrap", link="work.get_absolute_url", is_main=True
             ),
             Column("システムの名称", "work.systems"),
-            Column("情報連携", "work.get_network_use_display", "nowrap", kind=Kind.CHOICE),
-            *_day_columns("基礎項目評価", Level.BASIC),
-            Column("しきい値判断", judged, kind=Kind.CHOICE),
-            *_day_columns("重点項目・全項目評価", Level.PRIORITY),
+            Column("情報連携", "work.get_network_use_display", "nowrap", kind=ColumnKind.CHOICE),
+            *_day_columns("基礎項目評価", AssessmentLevel.BASIC),
+            Column("しきい値判断", judged, kind=ColumnKind.CHOICE),
+            *_day_columns("重点項目・全項目評価", AssessmentLevel.PRIORITY),
             Column("備考", _remarks, "nowrap"),
             Column("担当部署", "departments", "nowrap"),
-            Column("実施機関", lambda row: "、".join(sorted(row.work.organs(row.work.shares))), kind=Kind.CHOICE),
+            Column("実施機関", lambda row: "、".join(sorted(row.work.organs(row.work.shares))), kind=ColumnKind.CHOICE),
         ]

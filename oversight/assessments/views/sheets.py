@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db import transaction
 
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.web.forms import ReasonForm
 from oversight.assessments.forms.rounds import SheetForm
 from oversight.assessments.models import LEVELS, AssessmentSheet
@@ -29,9 +29,9 @@ class AttachAssessmentSheetView(AssessmentFormView):
         return {"level": self.request.GET.get("level", self.object.level), "dated_on": self.today}
 
     def form_options(self) -> dict[str, Any]:
-        asks_for_basic = self.request.GET.get("level") == str(Level.BASIC.value)
+        asks_for_basic = self.request.GET.get("level") == str(AssessmentLevel.BASIC.value)
         needs_basic = len(sheet_levels(self.object)) > 1 and not asks_for_basic
-        return {"needs_basic": needs_basic, "has_basic": Level.BASIC not in missing_sheets(self.object)}
+        return {"needs_basic": needs_basic, "has_basic": AssessmentLevel.BASIC not in missing_sheets(self.object)}
 
     @transaction.atomic
     def perform(self, form: Any) -> Any:
@@ -39,7 +39,7 @@ class AttachAssessmentSheetView(AssessmentFormView):
         basic = given.pop("basic_file", None)
         sheet = self.call_service(**given)
         if basic:
-            self.call_service(**given | {"level": Level.BASIC, "file": basic})
+            self.call_service(**given | {"level": AssessmentLevel.BASIC, "file": basic})
         return sheet
 
 

@@ -9,8 +9,8 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from incidents.models import Incident
-from nerima_core.common.protection import BANDS, MANY_HANDLERS
-from nerima_core.common.views import as_of
+from nerima_core.common.assessment_rules import BANDS, MANY_HANDLERS
+from nerima_core.common.views import requested_date
 from nerima_core.files.gate.queries import flagged
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
@@ -21,17 +21,17 @@ from oversight.assessments.models import AssessedWork, Assessment
 from oversight.assessments.services import works as services
 from oversight.assessments.services.keeping import count_assessed_work
 from oversight.assessments.standing import Standing, standings
-from oversight.assessments.steps import Progress
+from oversight.assessments.steps import AssessmentProgress
 from oversight.assessments.thresholds import told
 from oversight.assessments.uploads import current_files
 from oversight.assessments.views.base import WorkFormView
-from registry.activities.misfits.queries import marks
+from registry.activities.consistency.queries import marks
 
 
 @require_GET
 def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
     """事務: what is due, the しきい値判断 of any day, its assessments and what they rest on."""
-    asked, today = as_of(request), timezone.localdate()
+    asked, today = requested_date(request), timezone.localdate()
     work = rules.find(AssessedWork.objects.standing(), request.user, "view_assessedwork", pk=pk)
     may = rules.allowed(request.user, ASSESSMENTS, work)
     rows = AssessedWork.objects.filter(pk=work.pk).select_related("activity")
@@ -49,7 +49,7 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
         "may": may,
         "as_of": asked,
         "standing": standing,
-        "steps": Progress(now, may, today).steps(),
+        "steps": AssessmentProgress(now, may, today).steps(),
         "persons": told(standing.threshold.persons),
         "handlers": told(standing.threshold.handlers),
         "bands": [(band.persons, band.level.label, band.grave_level.label) for band in reversed(BANDS)],

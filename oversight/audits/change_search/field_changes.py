@@ -13,9 +13,9 @@ from nerima_core.common.fields import PartialDateField
 from nerima_core.common.text import name_key
 from nerima_core.history.changes import bookkeeping_of
 from oversight.audits.models import IndexedChange
-from oversight.audits.sheet_history.words import Piece, changed_words
+from oversight.audits.sheet_history.inline_diff import DiffSegment, changed_words
 from oversight.audits.trail import registers
-from registry.records.interview.stored import AnswersField
+from registry.records.interview.stored_answers import AnswersField
 
 STATE = "状態"
 _CODE = re.compile(r"[a-z][a-z0-9_.:,-]*|[0-9a-f]{32,}|[{\[].*", re.DOTALL)  # also digests and JSON
@@ -44,11 +44,11 @@ class FieldChange:
         return any(_CODE.fullmatch(text) for text in (self.before, self.after))
 
     @property
-    def pieces(self) -> list[Piece]:
+    def pieces(self) -> list[DiffSegment]:
         """A text that was rewritten as a whole would fill the page."""
         pieces = changed_words(self.before, self.after)
         shown = [replace(piece, text=Truncator(piece.text).chars(_LONGEST_PIECE)) for piece in pieces[:_MOST_PIECES]]
-        return [*shown, Piece("span", "…ほかにも変更あり")] if len(pieces) > _MOST_PIECES else shown
+        return [*shown, DiffSegment("span", "…ほかにも変更あり")] if len(pieces) > _MOST_PIECES else shown
 
     def mentions(self, words: Sequence[str]) -> bool:
         text = name_key(self.label + self.before + self.after)

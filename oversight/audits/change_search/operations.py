@@ -11,8 +11,8 @@ from nerima_core.common.text import name_key
 from nerima_core.exchange.models import ImportRun
 from nerima_core.history import actions
 from nerima_core.organization.models import OrganizationChange
-from oversight.audits.change_search.copies import former_texts
 from oversight.audits.change_search.field_changes import STATE, FieldChange, indexed_fields, net_changes
+from oversight.audits.change_search.previous_values import former_texts
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import display, registers
 from registry.activities.models import ActivityTransfer, ActivityVersion

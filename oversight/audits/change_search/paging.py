@@ -11,9 +11,9 @@ from django.db.models.functions import Coalesce
 from django.http import QueryDict
 
 from nerima_core.common.paging import ListPage
-from nerima_core.common.text import row_number
-from nerima_core.common.views import url_with
-from nerima_core.history import keyed_texts
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import query_string_with
+from nerima_core.history import encrypted_texts
 from oversight.audits.change_search.operations import SUMMARIES, Operation, formers_of, with_titles
 from oversight.audits.models import IndexedChange
 from oversight.audits.models.changes import BY_PERSON
@@ -40,7 +40,7 @@ def _by_operation(rows: QuerySet[IndexedChange]) -> QuerySet[IndexedChange]:
 def page_of(query: QueryDict, rows: QuerySet[IndexedChange], *, are_operations: bool, is_search: bool) -> ListPage:
     """The counted pages have numbers. Any page is found by its key (`?older=`, `?newer=`), however far back."""
     rows = _by_operation(rows) if are_operations else rows.annotate(group=F("sequence"))
-    older, newer = (row_number(query.get(name, "")) for name in ("older", "newer"))
+    older, newer = (parse_pk(query.get(name, "")) for name in ("older", "newer"))
     counted = _groups(rows, "-group", COUNTED + 1)
     pages = Paginator(counted[:COUNTED], PER_PAGE)
     number = pages.get_page(query.get("page")).number if older is None and newer is None else 0
@@ -56,7 +56,7 @@ def page_of(query: QueryDict, rows: QuerySet[IndexedChange], *, are_operations: 
         has_newer = number != 1
         has_older = len(groups) > PER_PAGE
         groups = groups[:PER_PAGE]
-    url = partial(url_with, query, older="", newer="", page="")
+    url = partial(query_string_with, query, older="", newer="", page="")
     previous = following = ""
     if groups and has_newer:
         previous = url(page=number - 1) if number else url(newer=groups[0].key)
@@ -83,7 +83,7 @@ def _operations(
     found = rows.filter(wanted).annotate(is_found=Value(True)).defer(*_UNSHOWN).order_by()
     read = found.union(_other_rows(groups, may_be_parts=may_be_parts), all=True) if are_operations else found
     loaded = sorted(read.order_by(), key=lambda row: row.sequence)
-    keyed_texts.prefetch(loaded, "reason")
+    encrypted_texts.prefetch(loaded, "reason")
     members: dict[int, list[IndexedChange]] = defaultdict(list)
     firsts: dict[int, list[IndexedChange]] = defaultdict(list)
     for row in loaded:

@@ -8,8 +8,8 @@ from django.db.models import QuerySet
 from django.http import QueryDict
 from django.utils import timezone
 
-from nerima_core.common.views import url_with
-from nerima_core.history.writing import SYSTEM
+from nerima_core.common.views import query_string_with
+from nerima_core.history.write_context import SYSTEM
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail.searching import COUNTED, count_in_words
 
@@ -46,8 +46,8 @@ def system_rows(query: QueryDict, rows: QuerySet[IndexedChange]) -> SystemRows |
     for day, of_day in list(by_day.items())[:_DAYS]:
         is_cut = labels.total() > COUNTED and day == min(by_day)
         words = f"{_usual(of_day)} {min(of_day.total(), COUNTED):,}件{'以上' if is_cut else ''}"
-        days.append(SystemDay(day, words, url_with(query, **asked, since=day, until=day)))
-    return SystemRows(count_in_words(labels.total()), _usual(labels), days, url_with(query, **asked))
+        days.append(SystemDay(day, words, query_string_with(query, **asked, since=day, until=day)))
+    return SystemRows(count_in_words(labels.total()), _usual(labels), days, query_string_with(query, **asked))
 
 
 def _usual(labels: Counter[str]) -> str:

@@ -2,11 +2,11 @@
 
 from django import forms
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.history.anchors import PRINTED_LENGTH
 
 
-class PrintedAnchorForm(WardForm):
+class PrintedAnchorForm(ProjectForm):
     """書類の下にある「履歴…件　末尾…」: held against the chain as it is now."""
 
     count = forms.IntegerField(label="履歴の件数", min_value=1, localize=True)

@@ -13,7 +13,7 @@ from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
 from nerima_core.files.forms import CheckedFileField
 from nerima_core.organization.models import Department, User
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field
 from oversight.audits.forms.boxes import sections_during, sections_today
 from oversight.audits.keeping import EVIDENCE
 from oversight.audits.models import Audit, AuditItem, AuditKind, Reply
@@ -21,7 +21,7 @@ from oversight.audits.precheck import Checked
 from oversight.audits.services.results import Said
 
 
-class EditAuditForm(LockedForm):
+class EditAuditForm(TwoColumnLockForm):
     """監査の計画の編集."""
 
     kind = forms.ChoiceField(
@@ -29,7 +29,7 @@ class EditAuditForm(LockedForm):
         choices=[("", "選択してください"), *AuditKind.choices],
         help_text="監査事務局などが行う場合は、「監査担当部署による監査」を選択します。",
     )
-    planned_on = day_box("監査予定日", required=False, help_text="未定の場合は空欄にします。")
+    planned_on = date_field("監査予定日", required=False, help_text="未定の場合は空欄にします。")
     with_security = forms.BooleanField(label="セキュリティ監査と併せて実施", required=False)
 
 
@@ -62,7 +62,7 @@ def _name_in_year(department: Department, year: int) -> str:
     return str(department)
 
 
-class NameAuditorForm(CaseForm):
+class NameAuditorForm(TwoColumnForm):
     """監査員の指名."""
 
     user = forms.ModelChoiceField(
@@ -99,15 +99,15 @@ class NameAuditorForm(CaseForm):
         return given
 
 
-class AnswerAuditForm(LockedForm):
+class AnswerAuditForm(TwoColumnLockForm):
     """監査の結果の記入: day, an answer with its evidence for each item, 所見; and what of the 事前点検 is a finding."""
 
-    held_on = day_box("監査実施日", required=False)
-    evidence = text_box(
+    held_on = date_field("監査実施日", required=False)
+    evidence = textarea_field(
         "共通の確認資料", 2, required=False, help_text="確認資料が空欄の項目に転記します。例：課長への聞き取り、台帳"
     )
-    due_on = day_box("事前点検から追加する指摘事項の改善の期限", required=False)
-    remarks = text_box(
+    due_on = date_field("事前点検から追加する指摘事項の改善の期限", required=False)
+    remarks = textarea_field(
         "所見",
         6,
         required=False,
@@ -136,7 +136,7 @@ class AnswerAuditForm(LockedForm):
             self.fields[f"reply_{item.pk}"] = forms.ChoiceField(
                 label=f"{item.mark}の結果", choices=[("", "（未入力）"), *Reply.choices], required=False
             )
-            self.fields[f"evidence_{item.pk}"] = text_box(f"{item.mark}の確認資料", 2, required=False)
+            self.fields[f"evidence_{item.pk}"] = textarea_field(f"{item.mark}の確認資料", 2, required=False)
 
     @classmethod
     def of(cls, audit: Audit) -> dict[str, Any]:
@@ -175,7 +175,7 @@ class AnswerAuditForm(LockedForm):
         return {name: given[name] for name in ("held_on", "remarks", "lock")} | {"answers": answers}
 
 
-class EvidenceForm(CaseForm):
+class EvidenceForm(TwoColumnForm):
     """確認資料の写しの添付."""
 
     item = forms.ModelChoiceField(label="監査項目", queryset=AuditItem.objects.none(), empty_label="選択してください")

@@ -7,21 +7,21 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.http import QueryDict
 
-from nerima_core.common.forms import WardForm
-from nerima_core.common.text import row_number
-from nerima_core.common.values.dates import Side
-from nerima_core.web.forms import day_box
+from nerima_core.common.forms import ProjectForm
+from nerima_core.common.text import parse_pk
+from nerima_core.common.values.dates import DateDirection
+from nerima_core.web.forms import date_field
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import actors, registers
 from oversight.audits.trail.action_labels import action_labels, is_in_an_action
 from oversight.audits.trail.field_labels import field_labels, is_in_a_label
 
 
-class PeriodForm(WardForm):
+class PeriodForm(ProjectForm):
     """期間: from a day to a day, both counted."""
 
-    since = day_box("開始日", required=False)
-    until = day_box("終了日", required=False)
+    since = date_field("開始日", required=False)
+    until = date_field("終了日", required=False)
 
     optional_notes = dict.fromkeys(["since", "until"], "")  # every box may stay empty: it need not be said at each
 
@@ -64,7 +64,7 @@ class ChangeSearchForm(PeriodForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if (actor := row_number(str(self["actor"].value()))) and not self["who"].value():
+        if (actor := parse_pk(str(self["actor"].value()))) and not self["who"].value():
             # Shown in the field, where it can be changed; sent along unseen it would contradict the next name.
             self.data = dict(self.data.items()) | {"who": actors.username_of(actor)}
         offered = ["", *registers.REGISTERS]
@@ -117,13 +117,13 @@ class ChangeSearchForm(PeriodForm):
         return [self[name] for name in ("since", "until", "who", "department", "register", "field", "action", "reason")]
 
 
-class RecordDaysForm(WardForm):
+class RecordDaysForm(ProjectForm):
     """Two days: in force on (基準日) and entered by (入力時点); and another pair to compare with."""
 
-    as_of = day_box("基準日", required=False, help_text="この日に効力のある版")
-    entered_by = day_box("入力時点", required=False, side=Side.PAST, help_text="この日までに入力された内容")
-    than_as_of = day_box("比較する基準日", required=False, help_text="空欄は同じ基準日")
-    than = day_box("比較する入力時点", required=False, side=Side.PAST, help_text="空欄は同じ入力時点")
+    as_of = date_field("基準日", required=False, help_text="この日に効力のある版")
+    entered_by = date_field("入力時点", required=False, side=DateDirection.PAST, help_text="この日までに入力された内容")
+    than_as_of = date_field("比較する基準日", required=False, help_text="空欄は同じ基準日")
+    than = date_field("比較する入力時点", required=False, side=DateDirection.PAST, help_text="空欄は同じ入力時点")
 
     optional_notes = dict.fromkeys(["as_of", "entered_by", "than_as_of", "than"], "")
 

@@ -11,7 +11,7 @@ from nerima_core.common.municipality import localize
 from nerima_core.files.forms import CheckedFileField
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role, User
-from nerima_core.web.forms import CaseForm, LockedForm, day_box, text_box
+from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field
 from oversight.audits.forms.boxes import sections_today
 from oversight.audits.keeping import MATERIAL
 from oversight.audits.models import Training, TrainingKind
@@ -25,14 +25,14 @@ def _count_box(label: str) -> forms.IntegerField:
     return forms.IntegerField(label=label, min_value=0, max_value=_MOST, required=False)
 
 
-class TrainingForm(CaseForm):
+class TrainingForm(TwoColumnForm):
     """研修: what a record of one says."""
 
     VALUES = FIELDS
 
     title = forms.CharField(label="件名", max_length=200, help_text="例：異動者向け個人情報保護研修")
     kind = forms.ModelChoiceField(label="種別", queryset=TrainingKind.objects.none(), empty_label="選択してください")
-    held_on = day_box("実施日")
+    held_on = date_field("実施日")
     department = forms.ModelChoiceField(
         label="課", queryset=Department.objects.none(), required=False, empty_label="（課の研修以外）"
     )
@@ -44,7 +44,7 @@ class TrainingForm(CaseForm):
     )
     attended = _count_box("参加した人数")
     invited = _count_box("対象の人数")
-    content = text_box("内容", required=False)
+    content = textarea_field("内容", required=False)
     measure = forms.ModelChoiceField(
         label="事故の再発防止策",
         queryset=Measure.objects.none(),
@@ -85,7 +85,7 @@ class TrainingForm(CaseForm):
         return given
 
 
-class EditTrainingForm(TrainingForm, LockedForm):
+class EditTrainingForm(TrainingForm, TwoColumnLockForm):
     """研修の記録の編集."""
 
 

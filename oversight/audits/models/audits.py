@@ -9,14 +9,14 @@ from django.db import models
 from django.db.models import F, Q
 
 from nerima_core.common import fiscal_year
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.pages import HasPage
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.common.wareki import format_date
 from nerima_core.files.models import StoredFile
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
-from nerima_core.history.removal import InUseQuerySet
+from nerima_core.history.soft_delete import InUseQuerySet
 from nerima_core.organization.models import Department, User
 from nerima_core.organization.scoping import DepartmentScoped
 from oversight.audits.models.items import AuditItem

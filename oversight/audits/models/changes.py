@@ -8,7 +8,7 @@ from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Q
 
-from nerima_core.history.keyed_texts import KeyedTextField
+from nerima_core.history.encrypted_texts import KeyedTextField
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
 from oversight.audits.trail import registers

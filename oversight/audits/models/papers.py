@@ -4,11 +4,11 @@ from django.db import models
 from django.db.models import Q
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.pages import HasPage
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
 from nerima_core.files.models import StoredFile
-from nerima_core.history.frozen import FrozenOnceIssued
+from nerima_core.history.immutable_rows import FrozenOnceIssued
 from nerima_core.history.locking import CountedSaves
 
 

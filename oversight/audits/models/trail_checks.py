@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 from django.db import models
 
-from nerima_core.common.pages import HasPage
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
-from nerima_core.history.verifying import Fault
+from nerima_core.history.verification import Fault
 
 
 class TrailCheckQuerySet(TrackedQuerySet):

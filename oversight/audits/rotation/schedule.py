@@ -7,13 +7,13 @@ from datetime import date
 from nerima_core.common import fiscal_year
 from nerima_core.organization.lineage import Lineage
 from nerima_core.organization.models import Department, DepartmentKind
-from nerima_core.web.figures import DONE, NOT_APPLICABLE, OPEN, OVERDUE, overdue_before
+from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE, OPEN, OVERDUE, overdue_before
 from oversight.audits.models import Audit, AuditRotation, AuditStatus, AuditTurn
-from oversight.audits.rotation.concerns import concerns
+from oversight.audits.rotation.risk_factors import concerns
 
 
 @dataclass(frozen=True)
-class Line:
+class RotationLine:
     """One 課.
 
     turn     the year that the plan gives it; None without one
@@ -52,13 +52,13 @@ class Schedule:
         for audit in Audit.objects.standing().filter(fiscal_year__lte=self.year).defer("remarks"):
             self._audits[audit.department_id].append(audit)
 
-    def lines(self, *, with_concerns: bool = False) -> list[Line]:
+    def lines(self, *, with_concerns: bool = False) -> list[RotationLine]:
         """Of every 課, in the order of the organisation."""
         found = concerns(self.day, self.lineage) if with_concerns else {}
         sections = (one for one in self.lineage.departments.values() if one.kind == DepartmentKind.SECTION)
         return [self._line(one, found.get(one.pk, {})) for one in sections]
 
-    def _line(self, department: Department, found: dict[str, int]) -> Line:
+    def _line(self, department: Department, found: dict[str, int]) -> RotationLine:
         line = self.lineage.with_predecessors(department.pk)
         audits = [audit for pk in sorted(line) for audit in self._audits[pk]]
         settled = [
@@ -74,7 +74,7 @@ class Schedule:
             state = OVERDUE if owed <= self._closed_year else OPEN
         else:
             state = DONE if last and last.fiscal_year == self.year else NOT_APPLICABLE
-        return Line(department, waiting or min(turns.values(), default=None), state, last, planned, found)
+        return RotationLine(department, waiting or min(turns.values(), default=None), state, last, planned, found)
 
     def _turns_of(self, line: set[int]) -> dict[int, int]:
         """A turn that was given to a successor replaces those of the departments that ended in it."""

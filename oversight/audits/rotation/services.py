@@ -7,7 +7,7 @@ from django.db import transaction
 
 from nerima_core.common import fiscal_year
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import locks, rules
 from nerima_core.organization.models import Department, Ward
 from oversight.audits.models import AuditRotation, AuditTurn
@@ -50,7 +50,7 @@ def assign_turn(
     rotation: AuditRotation, *, department: Department, year: int | None, lock: int, reason: str, actor: Actor
 ) -> AuditTurn:
     """割当年度の変更; None leaves the 課 out. Raises DomainError, StaleEdit, ReasonRequired, ValidationError."""
-    rotation = locks.locked(rotation, actor, "assign_turn")
+    rotation = locks.lock_and_authorize(rotation, actor, "assign_turn")
     if rotation.is_cancelled:
         raise DomainError("この中期監査計画は取り消されています。取消しを戻してから変更してください。")
     if year is not None and year not in rotation.span:
@@ -63,7 +63,7 @@ def assign_turn(
 @transaction.atomic
 def cancel_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> AuditRotation:
     """中期監査計画の取消し: no 課 is due by it any more; audits stay. Raises DomainError, ReasonRequired."""
-    rotation = locks.locked(rotation, actor, "cancel_rotation")
+    rotation = locks.lock_and_authorize(rotation, actor, "cancel_rotation")
     if rotation.is_cancelled:
         raise DomainError("この中期監査計画は、取消し済みです。")
     rotation.is_cancelled = True
@@ -73,7 +73,7 @@ def cancel_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> Au
 @transaction.atomic
 def restore_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> AuditRotation:
     """The undo of `cancel_rotation`. Raises DomainError, ReasonRequired."""
-    rotation = locks.locked(rotation, actor, "restore_rotation")
+    rotation = locks.lock_and_authorize(rotation, actor, "restore_rotation")
     if not rotation.is_cancelled:
         raise DomainError("この中期監査計画は、取り消されていません。")
     _require_free_years(rotation)

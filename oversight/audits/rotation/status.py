@@ -6,7 +6,7 @@ from datetime import date
 
 from django.urls import reverse
 
-from nerima_core.web.figures import (
+from nerima_core.web.linked_counts import (
     DONE,
     NOT_APPLICABLE,
     OPEN,

@@ -9,25 +9,34 @@ from django.utils.functional import cached_property
 
 from nerima_core.common import fiscal_year
 from nerima_core.common.paging import ListPage
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.common.views import AsOf
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
-from nerima_core.web.columns import DATE, Column, Kind
-from nerima_core.web.editing import ServiceFormView
-from nerima_core.web.figures import OPEN, OVERDUE, SECTION, SHOWN, STATE_FILTER, STATE_LABELS, day_within, state_cell
+from nerima_core.web.columns import DATE, Column, ColumnKind
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.linked_counts import (
+    OPEN,
+    OVERDUE,
+    SECTION,
+    SHOWN,
+    STATE_FILTER,
+    STATE_LABELS,
+    day_within,
+    state_cell,
+)
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ServiceFormView
 from oversight.audits.models import AuditRotation
 from oversight.audits.rotation import services
 from oversight.audits.rotation.forms import RotationForm, TurnForm
-from oversight.audits.rotation.schedule import Line, Schedule
+from oversight.audits.rotation.schedule import RotationLine, Schedule
 
 LIST_PAGE = ("中期監査計画", "rotation_list")
 
 
-def _concerns(line: Line) -> str:
+def _concerns(line: RotationLine) -> str:
     return "、".join(f"{label} {count}件" for label, count in line.concerns.items())
 
 
@@ -40,7 +49,9 @@ class RotationListView(ListView):
     unit = "課"
     columns = [
         Column("監査対象", "department.full_name"),
-        Column("割当年度", lambda line: fiscal_year.label(line.turn) if line.turn else "", "nowrap", kind=Kind.CHOICE),
+        Column(
+            "割当年度", lambda line: fiscal_year.label(line.turn) if line.turn else "", "nowrap", kind=ColumnKind.CHOICE
+        ),
         Column("優先する理由", _concerns),
         Column("前回の監査", "last_on", DATE, link=lambda line: line.last and line.last.get_absolute_url()),
         Column(
@@ -48,7 +59,7 @@ class RotationListView(ListView):
             lambda line: STATE_LABELS[line.state],
             "nowrap",
             html=lambda line: state_cell(line.state),
-            kind=Kind.CHOICE,
+            kind=ColumnKind.CHOICE,
         ),
     ]
     filters = [STATE_FILTER, SECTION]
@@ -65,7 +76,7 @@ class RotationListView(ListView):
         return replace(asked, day=day, text=format_date(day, "short"), understood=format_date(day, "weekday"))
 
     def _plan_key(self) -> int | None:
-        return row_number(self.request.GET.get("plan", ""))
+        return parse_pk(self.request.GET.get("plan", ""))
 
     def url_with(self, **changed: str) -> str:
         return super().url_with(**({"as_of": self.day.isoformat()} if self._plan_key() else {}) | changed)
@@ -78,7 +89,7 @@ class RotationListView(ListView):
     def schedule(self) -> Schedule:
         return Schedule(self.day)
 
-    def get_queryset(self) -> list[Line]:
+    def get_queryset(self) -> list[RotationLine]:
         lines = self.schedule.lines(with_concerns=True)
         if not rules.may_on_all(self.user, "view_audit"):
             lines = [line for line in lines if line.department.pk in self.user.department_ids_today]
@@ -86,10 +97,10 @@ class RotationListView(ListView):
             lines, key=lambda line: (line.state not in (OPEN, OVERDUE), line.urgency[0], line.turn or date.max.year)
         )
 
-    def filter_show(self, lines: list[Line], show: str) -> list[Line]:
+    def filter_show(self, lines: list[RotationLine], show: str) -> list[RotationLine]:
         return [line for line in lines if line.state in SHOWN[show]]
 
-    def filter_section(self, lines: list[Line], department: Department) -> list[Line]:
+    def filter_section(self, lines: list[RotationLine], department: Department) -> list[RotationLine]:
         return [line for line in lines if line.department == department]
 
     def page_context(self, page: ListPage) -> dict[str, Any]:

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from django.db import transaction
 from django.db.models import Max
 
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from oversight.audits.models import Audit, AuditItem
 from oversight.audits.standard_items import standard_items
 

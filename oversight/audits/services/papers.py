@@ -8,23 +8,23 @@ from django.utils import timezone
 
 from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import Unfilled, WrongPaperDay
-from incidents.statements.merging import merged
 from incidents.statements.services import inherit_facts
 from incidents.statements.staff_names import require_no_staff_names
+from incidents.statements.text_merge import merged
 from nerima_core.common import fiscal_year as years
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services import approvals, issues
-from nerima_core.dispatches.services.issues import NO_PARTICULARS, Particulars
+from nerima_core.dispatches.services import approvals, issuance
+from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
 from nerima_core.files import services as files
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import Fact, Snapshot
-from nerima_core.history.writing import Actor
+from nerima_core.history.fact_snapshots import Fact, Snapshot
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.present_names import successor_names
+from nerima_core.organization.current_names import successor_names
 from nerima_core.printing import output, sheets
-from nerima_core.printing.prose.filling import is_unfilled
+from nerima_core.printing.prose.placeholders import is_unfilled
 from oversight.audits import drafting
 from oversight.audits.keeping import PAPER
 from oversight.audits.models import Audit, AuditItem, AuditPaper
@@ -109,7 +109,7 @@ def issue_audit_paper(
     on: date,
     actor: Actor,
     allow_missing: bool = False,
-    particulars: Particulars = NO_PARTICULARS,
+    particulars: IssueDetails = NO_PARTICULARS,
 ) -> AuditPaper:
     """監査の資料の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
@@ -120,7 +120,7 @@ def issue_audit_paper(
     if row.paper_day > on:
         raise WrongPaperDay(f"発出した日（{format_date(on)}）まで")
     _require_fit(row)
-    with issues.issue(row.PAPER_KIND, row, on=on, actor=actor, particulars=particulars) as dispatch:
+    with issuance.issue(row.PAPER_KIND, row, on=on, actor=actor, particulars=particulars) as dispatch:
         row.status, row.issued_on = PaperStatus.ISSUED, dispatch.issued_on
         row.anchor = Anchor.now(timezone.now()).printed
         pdf = output.print_rows(sheets.get(CODE), [row], today=on, allow_missing=allow_missing)
@@ -143,7 +143,7 @@ def _require_fit(row: AuditPaper) -> None:
 def drop_audit_paper(paper: AuditPaper, *, reason: str, actor: Actor) -> AuditPaper:
     """監査の資料の取りやめ: it stays with its reason. Raises NoLongerDraft, ReasonRequired."""
     row = _locked(paper, actor, "drop_audit_paper")
-    return issues.drop(row, actor=actor, action="drop_audit_paper", reason=reason)
+    return issuance.drop(row, actor=actor, action="drop_audit_paper", reason=reason)
 
 
 def draft_correction(old: AuditPaper, sentence: str, on: date, actor: Actor) -> AuditPaper:
@@ -169,6 +169,6 @@ def _texts(paper: AuditPaper) -> dict[str, str]:
 
 def _locked(paper: AuditPaper, actor: Actor, action: str) -> AuditPaper:
     row = AuditPaper.objects.select_for_update().get(pk=paper.pk)
-    issues.require_draft(row)
+    issuance.require_draft(row)
     rules.require(actor, action, row)
     return row

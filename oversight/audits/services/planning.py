@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules

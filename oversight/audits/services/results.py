@@ -9,7 +9,7 @@ from django.db import transaction
 from nerima_core.files import services as files
 from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import SECTION_STAFF, holders

@@ -5,7 +5,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import locks, rules
 from oversight.audits.independence import require_other_actor
 from oversight.audits.models import Audit, AuditFinding
@@ -13,7 +13,7 @@ from oversight.audits.models import Audit, AuditFinding
 
 def locked(audit: Audit, actor: Actor, action: str) -> Audit:
     """The audit under its lock. Raises NotPermitted."""
-    return locks.locked(audit, actor, action, ["department__parent"])
+    return locks.lock_and_authorize(audit, actor, action, ["department__parent"])
 
 
 def locked_for_auditor(audit: Audit, actor: Actor, action: str, on: date) -> Audit:

@@ -9,10 +9,10 @@ from django.utils import timezone
 
 from nerima_core.history import anchors
 from nerima_core.history.anchors import Anchor, NotAnAnchor
+from nerima_core.history.consistent_reads import snapshot
 from nerima_core.history.links import Link
-from nerima_core.history.snapshots import snapshot
-from nerima_core.history.verifying import SPOILT, Fault, verify
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.verification import SPOILT, Fault, verify
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.notices import jobs
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import UNFINISHED, Job

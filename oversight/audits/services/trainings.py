@@ -10,7 +10,7 @@ from django.db import transaction
 from nerima_core.files import services as files
 from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import locks, rules
 from oversight.audits.keeping import MATERIAL
 from oversight.audits.models import Training
@@ -60,7 +60,7 @@ def _write(row: Training, material: Upload | None, actor: Actor, action: str, on
 
 
 def _locked(training: Training, actor: Actor, action: str) -> Training:
-    row = locks.locked(training, actor, action)
+    row = locks.lock_and_authorize(training, actor, action)
     if row.cancel_reason:
         raise DomainError("この研修の記録は、取り消されています。")
     return row

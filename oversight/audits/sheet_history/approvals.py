@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from nerima_core.history.call_offs import CALL_OFF_START
+from nerima_core.history.cancellations import CALL_OFF_START
 from nerima_core.organization import paper_approvals
 from oversight.audits.sheet_history.action_kinds import ActionKind
 from oversight.audits.sheet_history.writes import Write

@@ -6,8 +6,8 @@ from functools import partial
 
 from django.db import models
 
-from nerima_core.common.rows import RowsField, date_in
-from nerima_core.common.text import as_seen
+from nerima_core.common.row_fields import RowsField, date_in
+from nerima_core.common.text import strip_invisible
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.changes import Names
 
@@ -54,7 +54,7 @@ def column(
 
 def plain(text: str) -> str:
     """Drop what a browser changes without anybody typing."""
-    return "\n".join(as_seen(text).strip().splitlines())
+    return "\n".join(strip_invisible(text).strip().splitlines())
 
 
 def _column_text(field: models.Field, snapshot: Snapshot) -> str:

@@ -6,15 +6,13 @@ from datetime import date
 from functools import cached_property
 
 from nerima_core.history.changes import Change
-from nerima_core.history.stories import Chapter, Story
+from nerima_core.history.record_history import Chapter, RecordHistory
 from nerima_core.history.versions import VersionModel
 from nerima_core.printing.errors import NoLayout
-from nerima_core.web.sheet_margins import Cell
+from nerima_core.web.sheet_cells import Cell
 from oversight.audits.sheet_history.approvals import request_behind
-from oversight.audits.sheet_history.closed_filings import without_closed_filings
 from oversight.audits.sheet_history.details import LINKS, details_of
-from oversight.audits.sheet_history.fields import TracedField
-from oversight.audits.sheet_history.lines import (
+from oversight.audits.sheet_history.display import (
     ChangeLine,
     Credit,
     FieldChange,
@@ -25,11 +23,13 @@ from oversight.audits.sheet_history.lines import (
     StepGroup,
     StepLine,
 )
-from oversight.audits.sheet_history.orders import read_orders
+from oversight.audits.sheet_history.fields import TracedField
 from oversight.audits.sheet_history.reasons import Reasons
-from oversight.audits.sheet_history.registers.base import Entry, PageLink
+from oversight.audits.sheet_history.registers.base import PageLink, RegisterEntry
 from oversight.audits.sheet_history.replay import Replay, version_key
-from oversight.audits.sheet_history.steps import Edit, Step, short_label
+from oversight.audits.sheet_history.restricted_filings import without_closed_filings
+from oversight.audits.sheet_history.scheduled_changes import read_orders
+from oversight.audits.sheet_history.steps import Edit, HistoryStep, short_label
 from oversight.audits.sheet_history.writes import Write, read_names, read_writes
 from registry.filing.timeline import timeline_of
 
@@ -42,11 +42,13 @@ _HIDDEN = "閲覧できない版での記入"
 class SheetHistory[Version: VersionModel]:
     """The whole entry is replayed, since a visible version may copy a hidden one. Nothing of that one is shown."""
 
-    def __init__(self, entry: Entry[Version], shown: Version, today: date) -> None:
+    def __init__(self, entry: RegisterEntry[Version], shown: Version, today: date) -> None:
         self.entry = entry
         self.shown = shown
         self.writes = read_writes(*entry.histories())
-        chapters = Story(entry.versions).chapters_in([write.version_row for write in self.writes if write.version_row])
+        chapters = RecordHistory(entry.versions).chapters_in(
+            [write.version_row for write in self.writes if write.version_row]
+        )
         self.chapters = {chapter.version.pk: chapter for chapter in chapters}
         try:
             self.sheet = entry.sheet(shown, today)
@@ -116,14 +118,14 @@ class SheetHistory[Version: VersionModel]:
         panels = [self.cell_panel(line) for line in [*self.margin, *self.unprinted]]
         return [panel for panel in panels if panel.lines or panel.replies]
 
-    def step_of(self, key: str) -> Step | None:
+    def step_of(self, key: str) -> HistoryStep | None:
         """Return the step that wrote the history row with this key."""
         return next((step for step in self._steps if any(write.key == key for write in step.writes)), None)
 
-    def keys_of(self, step: Step) -> set[str]:
+    def keys_of(self, step: HistoryStep) -> set[str]:
         return {self._key(edit.field) for edit in self._visible(step.edits)}
 
-    def step_panel(self, step: Step) -> Panel:
+    def step_panel(self, step: HistoryStep) -> Panel:
         lines = self._change_lines(self._edits_of(step), with_labels=True)
         details = [FieldChange(change.label, change.before, change.after) for change in self._details(step)]
         if lines:
@@ -199,7 +201,7 @@ class SheetHistory[Version: VersionModel]:
         is_by_person = self._credit(edit.step).person.pk is not None
         return is_content, line.cell is not None, is_by_person, edit.position
 
-    def _edits_of(self, step: Step) -> list[Edit]:
+    def _edits_of(self, step: HistoryStep) -> list[Edit]:
         return sorted(self._visible(step.edits), key=lambda edit: self._fields.index(edit.field))
 
     def _visible(self, edits: Sequence[Edit]) -> list[Edit]:
@@ -208,7 +210,7 @@ class SheetHistory[Version: VersionModel]:
     def _is_visible(self, edit: Edit) -> bool:
         return edit.version in self.chapters and (edit.step.phase is None or edit.step.version in self.chapters)
 
-    def _visible_writes(self, step: Step) -> list[Write]:
+    def _visible_writes(self, step: HistoryStep) -> list[Write]:
         if step.phase and step.version not in self.chapters:
             return []
         return [write for write in step.writes if version_key(write) in (None, *self.chapters)]
@@ -229,7 +231,7 @@ class SheetHistory[Version: VersionModel]:
         own = self.chapters[pk]
         return own if own.period else self.chapters.get(self._merged_into(pk), own)
 
-    def _credit(self, step: Step) -> Credit:
+    def _credit(self, step: HistoryStep) -> Credit:
         name = self._chapter(step.version).short_name if step.phase and step.version else ""
         if order := self._orders.get(step.first):
             return Credit(f"{step.label(name)}（予約）", order.when, order.person)
@@ -268,19 +270,19 @@ class SheetHistory[Version: VersionModel]:
             return None
         return next(self.entry.proposal(version) for version in self.entry.versions if version.pk == edit.version)
 
-    def _author(self, step: Step) -> Write | None:
+    def _author(self, step: HistoryStep) -> Write | None:
         request = request_behind(step.first, self._requests)
         versions = [version for version in self.entry.versions if step.version in (None, version.pk)]
         return request.author if request and any(map(self.entry.may_read_filing, versions)) else None
 
-    def _details(self, step: Step) -> list[Change]:
+    def _details(self, step: HistoryStep) -> list[Change]:
         if step.phase:
             return []
         traced = {field.name.removeprefix("internal_") for field in self._fields}
         names = {pk: chapter.short_name for pk, chapter in self.chapters.items()}
         return details_of(self._visible_writes(step), self._names, traced, names)
 
-    def _labels(self, step: Step) -> list[str]:
+    def _labels(self, step: HistoryStep) -> list[str]:
         edits = self._edits_of(step)
         if self._origin in edits and not self._is_continued(step):
             return ["すべての欄"]
@@ -290,11 +292,11 @@ class SheetHistory[Version: VersionModel]:
             return []
         return list(dict.fromkeys(change.label for change in self._details(step)))
 
-    def _is_continued(self, first: Step) -> bool:
+    def _is_continued(self, first: HistoryStep) -> bool:
         """Return whether the first draft was finished in a later step."""
         return any(edit.is_original for step in self._steps if step is not first for edit in step.edits)
 
-    def _state_of(self, step: Step) -> str:
+    def _state_of(self, step: HistoryStep) -> str:
         chapters = [self._chapter(edit.version) for edit in self._visible(step.edits)]
         if not chapters:
             return ""
@@ -304,7 +306,7 @@ class SheetHistory[Version: VersionModel]:
             return "対象：" + "、".join(dict.fromkeys(chapter.short_name for chapter in chapters))
         return ""
 
-    def _follows_shown(self, step: Step) -> bool:
+    def _follows_shown(self, step: HistoryStep) -> bool:
         """Return whether the version shown existed already. In the list such a step would seem to be about it."""
         return self._state is not None and step.phase is None and step.first.when > self._state.created.when
 

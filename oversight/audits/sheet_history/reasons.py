@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from nerima_core.history.versions import VersionModel
 from oversight.audits.sheet_history.action_kinds import ActionKind
 from oversight.audits.sheet_history.fields import TracedField
-from oversight.audits.sheet_history.registers.base import Comment, Entry
+from oversight.audits.sheet_history.registers.base import Comment, RegisterEntry
 from oversight.audits.sheet_history.replay import Replay
 from oversight.audits.sheet_history.steps import Edit
 from oversight.audits.sheet_history.writes import Write
@@ -13,7 +13,7 @@ from oversight.audits.sheet_history.writes import Write
 
 class Reasons:
     def __init__[Version: VersionModel](
-        self, entry: Entry[Version], replay: Replay, fields: Sequence[TracedField]
+        self, entry: RegisterEntry[Version], replay: Replay, fields: Sequence[TracedField]
     ) -> None:
         self._replay = replay
         self._comments = entry.comments() if any(step.returned for step in replay.steps) else []

@@ -15,7 +15,7 @@ from nerima_core.history.changes import Names
 from oversight.audits.sheet_history.action_kinds import ActionKind
 from oversight.audits.sheet_history.approvals import Request, approval_in, request_behind
 from oversight.audits.sheet_history.fields import Snapshot, TracedField
-from oversight.audits.sheet_history.steps import Edit, Phase, Step
+from oversight.audits.sheet_history.steps import Edit, HistoryStep, Phase
 from oversight.audits.sheet_history.writes import Write, operations
 from registry.file_register.models import PublicEntry
 
@@ -66,7 +66,7 @@ class Replay:
     def __init__(
         self, writes: Sequence[Write], fields: Sequence[TracedField], names: Names, requests: Sequence[Request]
     ) -> None:
-        self.steps: list[Step] = []
+        self.steps: list[HistoryStep] = []
         self.versions: dict[int, VersionState] = {}
         self._fields = fields
         self._names = names
@@ -128,9 +128,9 @@ class Replay:
         version.base = base
         return True
 
-    def _step_for(self, operation: list[Write], written: Sequence[VersionState]) -> Step:
+    def _step_for(self, operation: list[Write], written: Sequence[VersionState]) -> HistoryStep:
         reason = next((write.reason for write in operation if write.reason), "")
-        step = Step(operation, None, None, reason)
+        step = HistoryStep(operation, None, None, reason)
         if written:
             version = next((state for state in written if _changes_status(state, operation)), written[-1])
             step.version = version.pk
@@ -161,7 +161,7 @@ class Replay:
         snapshot = Snapshot(version.last.row, list(self._rows.values()), self._names)
         return {traced.name: traced.read(snapshot) for traced in self._fields}
 
-    def _compare(self, version: VersionState, step: Step, *, is_rebased: bool) -> None:
+    def _compare(self, version: VersionState, step: HistoryStep, *, is_rebased: bool) -> None:
         texts = self._texts(version)
         is_new = not version.texts
         if is_new and version.base:
@@ -204,7 +204,9 @@ class Replay:
                     return other.edits.get(name, [])
         return None
 
-    def _note(self, version: VersionState, traced: TracedField, text: str, step: Step, *, is_original: bool) -> None:
+    def _note(
+        self, version: VersionState, traced: TracedField, text: str, step: HistoryStep, *, is_original: bool
+    ) -> None:
         """Several saves of a field in one step are one edit, or none if the first text is back."""
         before = version.texts.get(traced.name, "")
         edits = [edit for edit in version.edits.get(traced.name, []) if (edit.step, edit.version) != (step, version.pk)]
@@ -243,7 +245,7 @@ def _first_day(version: VersionState) -> date:
     return version.last.row.serializable_value("valid_from") or date.max
 
 
-def _is_further_save(last: Step, step: Step) -> bool:
+def _is_further_save(last: HistoryStep, step: HistoryStep) -> bool:
     if last.phase is None or last.first.person != step.first.person:
         return False
     if step.version is None:

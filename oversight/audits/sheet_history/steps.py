@@ -40,7 +40,7 @@ class Phase(Enum):
 
 
 @dataclass(eq=False)
-class Step:
+class HistoryStep:
     """One operation, or the saves of a draft that one person made in a row on one day."""
 
     writes: list[Write]
@@ -67,7 +67,7 @@ class Step:
 
 @dataclass(eq=False)
 class Edit:
-    step: Step
+    step: HistoryStep
     version: int
     field: TracedField
     before: str

@@ -9,20 +9,20 @@ from django.http import Http404, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 
-from nerima_core.common.views import as_of
+from nerima_core.common.views import requested_date
 from nerima_core.history.versions import VersionModel
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from oversight.audits.sheet_history.page import SheetHistory
 from oversight.audits.sheet_history.registers.activities import ActivityEntry
-from oversight.audits.sheet_history.registers.base import Entry
+from oversight.audits.sheet_history.registers.base import RegisterEntry
 from oversight.audits.sheet_history.registers.personal_files import FileEntry
 from oversight.audits.sheet_history.registers.records import RecordEntry
 from oversight.audits.sheet_history.verification import verdict_on
 from registry.activities.models import Activity
 from registry.file_register import presenting as files
 from registry.file_register.models import PersonalFile
-from registry.records.register.stories import visible_versions
+from registry.records.register.record_history import visible_versions
 from registry.records.sheets.kinds import RecordKind
 
 
@@ -45,20 +45,22 @@ def personal_file_history(request: SignedInRequest, pk: int) -> HttpResponse:
     return _render(request, entry, _present_version(entry))
 
 
-def _in_force[Version: VersionModel](entry: Entry[Version], day: date) -> Version | None:
+def _in_force[Version: VersionModel](entry: RegisterEntry[Version], day: date) -> Version | None:
     return next((version for version in entry.versions if version.in_force(day)), None)
 
 
-def _present_version[Version: VersionModel](entry: Entry[Version]) -> Version:
+def _present_version[Version: VersionModel](entry: RegisterEntry[Version]) -> Version:
     if not entry.versions:
         raise Http404
     registered = [version for version in entry.versions if version.valid_from]
     return _in_force(entry, timezone.localdate()) or (registered or entry.versions)[-1]
 
 
-def _render[Version: VersionModel](request: SignedInRequest, entry: Entry[Version], default: Version) -> HttpResponse:
+def _render[Version: VersionModel](
+    request: SignedInRequest, entry: RegisterEntry[Version], default: Version
+) -> HttpResponse:
     today = timezone.localdate()
-    asked = as_of(request)
+    asked = requested_date(request)
     has_day = bool(request.GET.get("as_of")) and not asked.error
     shown = {str(version.pk): version for version in entry.versions}.get(request.GET.get("version", ""), default)
     if has_day:

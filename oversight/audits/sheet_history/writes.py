@@ -9,7 +9,7 @@ from django.db.models import Model, QuerySet
 
 from nerima_core.history import actions
 from nerima_core.history.changes import Names
-from nerima_core.history.stories import VersionRow
+from nerima_core.history.record_history import VersionRow
 from nerima_core.history.versions import VersionModel
 from oversight.audits.sheet_history.action_kinds import KIND_BY_ACTION, ActionKind
 

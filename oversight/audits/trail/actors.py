@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from django.db.models import Q
 
 from nerima_core.common.text import name_key
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import User
 
 _NAMED = 5

@@ -8,7 +8,7 @@ from typing import Any
 from django.db.models import F
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.leaks import HEADS
+from nerima_core.common.breach_rules import HEADS
 from nerima_core.common.tables.decoding import LABELS as ENCODINGS
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange import registers
@@ -17,7 +17,7 @@ from nerima_core.exchange.options import LeftOut
 from nerima_core.exchange.rows import correction_words
 from nerima_core.files import purposes
 from nerima_core.files.gate.findings import Concealed
-from nerima_core.history.verifying import Fault
+from nerima_core.history.verification import Fault
 from nerima_core.organization.models import Role
 from nerima_core.printing import catalog
 from nerima_core.printing.models import SheetLayout

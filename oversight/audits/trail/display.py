@@ -16,10 +16,10 @@ from django.db import models
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history import changes
-from nerima_core.history.changes import UNREAD_FIELDS, Change, Entry
+from nerima_core.history.changes import UNREAD_FIELDS, Change, HistoryEntry
 from nerima_core.history.links import Link
 from nerima_core.history.sealed import SealedField
-from nerima_core.printing import catalog, parts
+from nerima_core.printing import catalog, layout_parts
 from nerima_core.printing.errors import UnknownSheet
 from nerima_core.printing.part_names import label_of
 from oversight.audits.sheet_history.fields import day_text
@@ -51,7 +51,7 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
     ]
 
 
-def named(writes: Sequence[Entry]) -> list[Entry]:
+def named(writes: Sequence[HistoryEntry]) -> list[HistoryEntry]:
     """The entries with such changes; some queries for each table."""
     found: dict[models.Model, list[Change]] = {}
     for model in {type(write.after) for write in writes}:
@@ -120,9 +120,9 @@ def _text(key: str, field: Any, row: Any, text: str, layouts: codes.Layouts) -> 
 def _wording(label: str, before: Any, after: Any) -> list[Change]:
     """A change for each text of a layout that differs, under the name that the layout's editor gives it."""
     sheet = catalog.for_layout(after.code)
-    new = {name: getattr(after, name) for name in ("code", *parts.PRINTED)}
+    new = {name: getattr(after, name) for name in ("code", *layout_parts.PRINTED)}
     old: dict[str, Any] = new | {"wording": before.wording if before else {}}
-    was, now = parts.texts_of(old), parts.texts_of(new)
+    was, now = layout_parts.texts_of(old), layout_parts.texts_of(new)
     found = [
         Change(f"{label}：{label_of(sheet, new if path in now else old, path)}", was.get(path, ""), now.get(path, ""))
         for path in now | was
@@ -133,9 +133,9 @@ def _wording(label: str, before: Any, after: Any) -> list[Change]:
     return found
 
 
-def _settings(layout: catalog.Layout) -> dict[parts.Path, Any]:
-    texts = parts.texts_of(layout)
-    return {path: value for path, value in parts.leaves(layout) if path not in texts}
+def _settings(layout: catalog.Layout) -> dict[layout_parts.Path, Any]:
+    texts = layout_parts.texts_of(layout)
+    return {path: value for path, value in layout_parts.leaves(layout) if path not in texts}
 
 
 @dataclass(frozen=True)

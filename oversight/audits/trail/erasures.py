@@ -7,7 +7,7 @@ from django.db.models import Model, Q
 from disclosures.models import Erasure, Look
 from disclosures.requesters.services import names
 from nerima_core.common.text import search_key
-from nerima_core.history.keyed_texts import is_clear
+from nerima_core.history.encrypted_texts import is_clear
 from nerima_core.history.sealed import STAND_IN
 from oversight.audits.models import IndexedChange
 

@@ -17,15 +17,15 @@ from zipfile import ZIP_DEFLATED, ZipFile
 from django.conf import settings
 from django.template.loader import render_to_string
 
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.common.zip_entries import add_file
-from nerima_core.history import keyed_texts, signing
+from nerima_core.history import encrypted_texts, signing
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.chain import tables
 from nerima_core.history.links import Link
+from nerima_core.history.optional_encryption import SealableRow
 from nerima_core.history.sealed import SealedField
-from nerima_core.history.sealed_rows import SealableRow
-from nerima_core.history.verifying import Fault
+from nerima_core.history.verification import Fault
 from nerima_core.printing import output, pdf
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import display, indexing
@@ -117,7 +117,7 @@ def _line(link: Link, *, shown: bool) -> str:
 
 def is_withheld(link: Link) -> bool:
     """Whether its content must not leave; of a table in which only some rows are encrypted, that of those rows."""
-    if f'"{keyed_texts.PREFIX}' in link.content:
+    if f'"{encrypted_texts.PREFIX}' in link.content:
         return True
     history = tables().get(link.table)
     if history is not None and issubclass(history.instance_type, SealableRow):

@@ -15,17 +15,17 @@ from django.utils.dateparse import parse_datetime
 from disclosures.models import Erasure
 from nerima_core.common import progress
 from nerima_core.common.text import search_key
-from nerima_core.history import deleted
+from nerima_core.history import deleted_rows
 from nerima_core.history.chain import tables
 from nerima_core.history.changes import Change, between
-from nerima_core.history.keyed_texts import Decrypted
+from nerima_core.history.encrypted_texts import Decrypted
 from nerima_core.history.links import Link
+from nerima_core.history.optional_encryption import SealableRow
 from nerima_core.history.sealed import STAND_IN
-from nerima_core.history.sealed_rows import SealableRow
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import erasures, grouping
 from registry.records.models import RecordVersion
-from registry.records.register.stories import identifying
+from registry.records.register.record_history import identifying
 
 # How many links are read, and then written in one transaction.
 AT_ONCE = 500
@@ -142,7 +142,7 @@ def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Chan
         before = history.objects.in_bulk({row.earlier_key for row in rows if row.earlier_key})
         told_of = compare((before.get(row.earlier_key), row) for row in rows)
         changes |= {(table, row.pk): one for row, one in zip(rows, told_of, strict=True)}
-        for key, record in deleted.in_bulk(model, {row.id for row in rows}).items():
+        for key, record in deleted_rows.in_bulk(model, {row.id for row in rows}).items():
             subjects[model._meta.label_lower, key] = _names(record)
     return changes, subjects
 

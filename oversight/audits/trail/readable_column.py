@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from itertools import batched
 
-from nerima_core.common.exporting import Column
+from nerima_core.common.list_exports import Column
 from nerima_core.history.chain import tables
 from nerima_core.history.links import Link
 from oversight.audits.models import IndexedChange

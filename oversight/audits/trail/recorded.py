@@ -14,12 +14,12 @@ from django.utils.safestring import SafeString
 from incidents.cases import count_history
 from incidents.models import Quantity
 from nerima_core.common.wareki import format_date
-from nerima_core.history import deleted
+from nerima_core.history import deleted_rows
 from nerima_core.history.chain import tables
-from nerima_core.history.changes import Change, Entry, entries, trails_of
+from nerima_core.history.changes import Change, HistoryEntry, entries, trails_of
 from nerima_core.history.links import Link
-from nerima_core.history.stories import Story
-from nerima_core.history.verifying import INSERTED, Fault, check
+from nerima_core.history.record_history import RecordHistory
+from nerima_core.history.verification import INSERTED, Fault, check
 from nerima_core.organization.models import User
 from nerima_core.printing import sheets
 from nerima_core.printing.errors import NoLayout
@@ -32,7 +32,7 @@ from registry.file_register.models import CellComment, FileActivity, PersonalFil
 from registry.filing.sheets.comment_base import CommentState
 from registry.records.contracts.services.supervision import entries_of
 from registry.records.models import RecordVersion, ReviewComment
-from registry.records.register import stories
+from registry.records.register import record_history
 from registry.records.sheets.kinds import KINDS
 
 # The official sheets that print nothing but the columns of their own row, so that an old row prints as it was.
@@ -49,7 +49,7 @@ class State:
     words: str
 
 
-def _whole(user: User, row: Any) -> tuple[Story, list[Any]]:
+def _whole(user: User, row: Any) -> tuple[RecordHistory, list[Any]]:
     """The story that `row` belongs to, and the rows that its evidence holds besides."""
     told = CellComment.objects.exclude(state=CommentState.UNDER_REVIEW)
     if isinstance(row, CollectingForm | FileActivity) and not getattr(row.version, "is_published_copy", False):
@@ -64,12 +64,12 @@ def _whole(user: User, row: Any) -> tuple[Story, list[Any]]:
         of_filings = Q(file_version__in=story.versions) | Q(activity_version__companions__in=story.versions)
         return story, list(told.filter(of_filings).distinct())
     if isinstance(record := row.versions.first() if isinstance(row, _RECORDS) else row, RecordVersion):
-        story = stories.story(user, record)
+        story = record_history.story(user, record)
         proposals = dict.fromkeys(one.proposal for one in story.versions)
         supervision = [row for one in entries_of(record).prefetch_related("files") for row in (one, *one.files.all())]
         comments = ReviewComment.objects.told().filter(proposal__in=list(proposals))
         return story, [getattr(record, record.IDENTITY), *proposals, *comments, *supervision]
-    return Story([], [row, *_parts(row)]), []
+    return RecordHistory([], [row, *_parts(row)]), []
 
 
 def _parts(row: Model) -> Iterator[Model]:
@@ -88,12 +88,14 @@ class Recorded:
         models = {history.instance_type._meta.label_lower: history for history in tables().values()}
         if register not in models:
             raise Http404
-        self.register, self.record = register, deleted.in_bulk(models[register].instance_type, [pk]).get(pk)
+        self.register, self.record = register, deleted_rows.in_bulk(models[register].instance_type, [pk]).get(pk)
         last = models[register].objects.filter(id=pk).order_by("history_id").last()
         if self.record is None or last is None:
             raise Http404
         self.is_struck_out = last.history_type == "-"
-        self.story, besides = (Story([], [self.record]), []) if self.is_struck_out else _whole(user, self.record)
+        self.story, besides = (
+            (RecordHistory([], [self.record]), []) if self.is_struck_out else _whole(user, self.record)
+        )
         self.trails = trails_of([*self.story.rows, *besides])
         # What the page shows where no 基準日 is given.
         self.main = (
@@ -103,7 +105,7 @@ class Recorded:
         own_trails = [self.trails[type(row), row.pk] for row in self.story.rows]
         self.days = {timezone.localdate(row.history_date) for trail in own_trails for row in trail}
 
-    def writes(self) -> list[Entry]:
+    def writes(self) -> list[HistoryEntry]:
         """Return its history as a plain list, newest first."""
         return [
             replace(write, subject=count_history.subject_of(write.row)) if isinstance(write.row, Quantity) else write
@@ -140,7 +142,7 @@ class Recorded:
     def identity(self) -> list[tuple[str, str]]:
         """What tells it from every other record of the same title."""
         current = self.story.current if self.story.versions else None
-        found = stories.identifying(current) if isinstance(current, RecordVersion) else {}
+        found = record_history.identifying(current) if isinstance(current, RecordVersion) else {}
         if activity := getattr(current, "activity", None):
             found["業務登録番号"] = found.get("業務登録番号") or activity.number
         return [(label, words) for label, words in found.items() if words]

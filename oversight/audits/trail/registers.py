@@ -11,7 +11,7 @@ from django.conf import settings
 
 from nerima_core.history.chain import tables
 from nerima_core.history.links import Link
-from nerima_core.history.verifying import Fault
+from nerima_core.history.verification import Fault
 
 RETIRED = "廃止された台帳"
 

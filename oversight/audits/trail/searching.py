@@ -12,11 +12,11 @@ from django.db.models.functions import Coalesce, Replace
 from django.utils import timezone
 
 from nerima_core.common import business_number
-from nerima_core.common.exporting import Column
+from nerima_core.common.list_exports import Column
 from nerima_core.common.templatetags.ui import moment_text
 from nerima_core.common.text import name_key, search_key
 from nerima_core.common.wareki import format_date, parse
-from nerima_core.history import keyed_texts
+from nerima_core.history import encrypted_texts
 from oversight.audits.models import IndexedChange
 from oversight.audits.models.changes import BY_PERSON
 from oversight.audits.trail import registers
@@ -91,7 +91,7 @@ def _keyword(word: str) -> Q:
 def _with_words(rows: QuerySet[IndexedChange], column: str, words: str) -> QuerySet[IndexedChange]:
     """In any spelling, for a column of few different values; encrypted ones are decrypted to be searched."""
     stored = list(rows.order_by().values_list(column, flat=True).distinct())
-    texts, wanted = keyed_texts.decrypted(stored), search_key(words).split()
+    texts, wanted = encrypted_texts.decrypted(stored), search_key(words).split()
     keys = {one: name_key(texts.get(one, one)) for one in stored}
     return rows.filter(Q((f"{column}__in", [one for one in stored if all(word in keys[one] for word in wanted)])))
 

@@ -2,7 +2,7 @@
 
 from django.db.models import Prefetch, QuerySet
 
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 from oversight.audits.models import Audit, AuditFinding, Auditor
 
 LIST_PAGE = ("監査", "audit_list")

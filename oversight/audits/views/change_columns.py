@@ -2,7 +2,7 @@
 
 from django.db.models import Case, Value, When
 
-from nerima_core.web.columns import DATE, Column, Kind
+from nerima_core.web.columns import DATE, Column, ColumnKind
 from oversight.audits.trail import registers
 
 
@@ -12,15 +12,15 @@ def _register() -> Case:
 
 COLUMNS = [
     Column("日時", "written_at", DATE),
-    Column("操作者", "actor_name", kind=Kind.CHOICE),
-    Column("操作", "action_label", kind=Kind.CHOICE),
+    Column("操作者", "actor_name", kind=ColumnKind.CHOICE),
+    Column("操作", "action_label", kind=ColumnKind.CHOICE),
     Column("対象", "subject_label", is_main=True, expression="subject"),
-    Column("所属", "actor_department", kind=Kind.CHOICE),
+    Column("所属", "actor_department", kind=ColumnKind.CHOICE),
     Column(
         "台帳",
         "about",
         expression=_register,
-        kind=Kind.CHOICE,
+        kind=ColumnKind.CHOICE,
         choices={key: register.label for key, register in registers.REGISTERS.items()},
     ),
     Column("理由", "reason"),

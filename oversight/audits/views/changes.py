@@ -11,18 +11,18 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from nerima_core.common import exporting
+from nerima_core.common import list_exports
 from nerima_core.common.paging import ListPage
-from nerima_core.common.views import answer_form, download, url_with
+from nerima_core.common.views import download, query_string_with, render_form
 from nerima_core.exchange import slow_requests
-from nerima_core.history import keyed_texts
+from nerima_core.history import encrypted_texts
 from nerima_core.history.links import Link
-from nerima_core.history.stories import Chapter
-from nerima_core.history.verifying import Fault, check
+from nerima_core.history.record_history import Chapter
+from nerima_core.history.verification import Fault, check
 from nerima_core.web.lists import ListView
 from oversight.audits.change_search import paging
 from oversight.audits.change_search.entries import matching_entries
-from oversight.audits.change_search.other_searches import other_searches
+from oversight.audits.change_search.search_suggestions import other_searches
 from oversight.audits.change_search.system_rows import system_rows
 from oversight.audits.forms.changes import ChangeSearchForm, PeriodForm, RecordDaysForm
 from oversight.audits.models import IndexedChange, WatchPolicy
@@ -35,7 +35,7 @@ from oversight.audits.trail import (
     indexing,
     registers,
     searching,
-    unchecked,
+    unreviewed_changes,
     unusual,
 )
 from oversight.audits.trail.evidence import Evidence
@@ -62,19 +62,19 @@ class ChangeListView(ListView):
         self.form = ChangeSearchForm(request.GET)
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        is_json = exporting.asks_json(request)
-        makes_file = (is_json or exporting.asked(request)) and not self.refusal
+        is_json = list_exports.asks_json(request)
+        makes_file = (is_json or list_exports.asked(request)) and not self.refusal
         if makes_file:
             self.left = backlog.before_file(request)
         else:
             self.left = backlog.before_page()
         if makes_file and not self.errors:
             if (rows := _few(self.listed, searching.MOST_IN_A_FILE)) is not None:
-                export = exporting.of(self.title, [*searching.COLUMNS, readable_column(rows)], rows, self.today)
+                export = list_exports.of(self.title, [*searching.COLUMNS, readable_column(rows)], rows, self.today)
                 export = replace(export, conditions=self.get_conditions)
-                return exporting.answer(request, export, IndexedChange.objects.none())
+                return list_exports.answer(request, export, IndexedChange.objects.none())
             self.refusal = _too_many(searching.MOST_IN_A_FILE)
-        return exporting.json_refusal(self.errors or [self.refusal]) if is_json else super().get(request)
+        return list_exports.json_refusal(self.errors or [self.refusal]) if is_json else super().get(request)
 
     @property
     def errors(self) -> list[str]:
@@ -110,7 +110,7 @@ class ChangeListView(ListView):
         return page
 
     def get_frame(self, page: ListPage) -> dict[str, Any]:
-        own = {"count": searching.count_in_words(page.total), "exports": exporting.menu(self.request)}
+        own = {"count": searching.count_in_words(page.total), "exports": list_exports.menu(self.request)}
         return super().get_frame(page) | own
 
     def get_empty(self) -> dict[str, str]:
@@ -134,7 +134,10 @@ class ChangeListView(ListView):
         return {
             "form": self.form,
             "chips": [
-                (words, url_with(query, **dict.fromkeys([name, *_GO_WITH.get(name, ()), "older", "newer"], "")))
+                (
+                    words,
+                    query_string_with(query, **dict.fromkeys([name, *_GO_WITH.get(name, ()), "older", "newer"], "")),
+                )
                 for words, name in self.form.chips()
             ],
             "left": self.left,
@@ -168,7 +171,7 @@ def change_evidence(request: HttpRequest) -> HttpResponse:
 def _few(rows: QuerySet[IndexedChange], most: int) -> list[IndexedChange] | None:
     """The rows, unless they are more than `most`."""
     found = list(rows[: most + 1])
-    keyed_texts.prefetch(found, "reason")
+    encrypted_texts.prefetch(found, "reason")
     return found if len(found) <= most else None
 
 
@@ -202,7 +205,7 @@ def recorded_changes(request: HttpRequest, register: str, pk: int) -> HttpRespon
     }
     if form.is_valid():
         context |= _states(recorded, form.days(timezone.localdate()))
-    return answer_form(request, "audits/recorded_changes.html", context, invalid=not form.is_valid())
+    return render_form(request, "audits/recorded_changes.html", context, invalid=not form.is_valid())
 
 
 def _states(recorded: Recorded, days: list[tuple[date | None, date]]) -> dict[str, Any]:
@@ -272,7 +275,7 @@ def unusual_changes(request: HttpRequest) -> HttpResponse:
         "corrections": unusual.corrections(since, until),
         "audit_plans": unusual.audit_plan_changes(since, until),
         "late": unusual.filed_late(since, until),
-        "unchecked": unchecked.without_second_person(since, until),
-        "unfiled": unchecked.without_procedure(since, until),
+        "unchecked": unreviewed_changes.without_second_person(since, until),
+        "unfiled": unreviewed_changes.without_procedure(since, until),
     }
-    return answer_form(request, "audits/unusual_changes.html", context, invalid=not form.is_valid())
+    return render_form(request, "audits/unusual_changes.html", context, invalid=not form.is_valid())

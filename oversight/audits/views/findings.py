@@ -11,11 +11,11 @@ from django.views.decorators.http import require_GET
 from nerima_core.organization import rules
 from nerima_core.organization.models.departments import with_predecessors
 from nerima_core.web.columns import DATE, Column, state_column
-from nerima_core.web.editing import ActionView, ServiceFormView
-from nerima_core.web.figures import SECTION, overdue_before
 from nerima_core.web.filters import ChipFilter, DayParameter
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.linked_counts import SECTION, overdue_before
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ActionView, ServiceFormView
 from oversight.audits.forms.findings import (
     EditFindingForm,
     FindingForm,

@@ -6,15 +6,15 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.approvals import Standing
+from nerima_core.dispatches.services.approvals import ApprovalState
 from nerima_core.dispatches.views.mixins import IssueMixin
 from nerima_core.organization import rules
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.error_handling import refuse_output
 from nerima_core.web.forms import ReasonForm
-from nerima_core.web.refusals import refuse_output
+from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.sheets import sheet_html, sheet_pdf
 from oversight.audits.forms.papers import DraftPaperForm, EditPaperForm, IssuePaperForm
 from oversight.audits.models import AuditPaper
@@ -56,8 +56,10 @@ def print_audit_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """監査の資料の印刷: of an issued one the PDF that went out."""
     paper = rules.find(_PAPERS, request.user, "print_audit_paper", pk=pk)
     if paper.file_id:
-        return go_to(request, "download_file", pk=paper.file_id)
-    refusal = refuse_output(request, Standing.of(kinds.get(paper.PAPER_KIND), paper).changes, paper.get_absolute_url())
+        return htmx_redirect(request, "download_file", pk=paper.file_id)
+    refusal = refuse_output(
+        request, ApprovalState.of(kinds.get(paper.PAPER_KIND), paper).changes, paper.get_absolute_url()
+    )
     return refusal or sheet_pdf(request, CODE, paper, f"audit-paper-{pk}")
 
 

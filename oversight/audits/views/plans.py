@@ -10,14 +10,14 @@ from django.utils.safestring import SafeString
 
 from nerima_core.common import fiscal_year
 from nerima_core.common.paging import ListPage
-from nerima_core.common.tables.figures import FigureText
-from nerima_core.common.text import row_number
+from nerima_core.common.tables.numeric_cells import FigureText
+from nerima_core.common.text import parse_pk
 from nerima_core.organization import rules
 from nerima_core.web.columns import DATE, Column, state_column
-from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.filters import SelectFilter
-from nerima_core.web.forms import ReasonForm, text_box
+from nerima_core.web.forms import ReasonForm, textarea_field
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ActionView, ServiceFormView
 from oversight.audits.forms.audits import EditAuditForm, NameAuditorForm, PlanAuditForm
 from oversight.audits.models import Audit, AuditPaper, AuditStatus
 from oversight.audits.models.audits import WRITING_UP
@@ -122,7 +122,7 @@ class PlanAuditView(ServiceFormView):
     @property
     def year(self) -> int:
         """A form that is sent has the year of its page, also after April 1."""
-        asked = row_number(self.request.POST.get("fiscal_year") or self.request.GET.get("year", ""))
+        asked = parse_pk(self.request.POST.get("fiscal_year") or self.request.GET.get("year", ""))
         return asked if asked in self.years else fiscal_year.of(self.today)
 
     @property
@@ -151,7 +151,7 @@ class PlanFormView(AuditFormView):
     def get_form(self, form_class: Any = None) -> Any:
         form = super().get_form(form_class)
         if self.access is PlanAccess.WITH_REASON:
-            form.fields["reason"] = text_box("理由", help_text=_OWN_AUDIT)
+            form.fields["reason"] = textarea_field("理由", help_text=_OWN_AUDIT)
         return form
 
 

@@ -8,7 +8,7 @@ from nerima_core.common.templatetags.wording import wareki_plain
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.printing import output, pdf
-from nerima_core.printing.answering import answer_pdf
+from nerima_core.printing.responses import pdf_response
 from oversight.audits.methods import is_method_contradicted
 from oversight.audits.models import Audit, AuditAnswer, AuditFinding, AuditStatus, Reply
 from oversight.audits.services.results import unsupported_items
@@ -106,4 +106,4 @@ def _printed(request: SignedInRequest, row: Audit | AuditFinding, title: str, fr
         return pdf.render(output.checked([fragment], allow_missing=allow_missing), title=title)
 
     name = f"{row._meta.model_name}-{row.pk}"
-    return answer_pdf(request, printed, name=name, record=title, back=row.get_absolute_url())
+    return pdf_response(request, printed, name=name, record=title, back=row.get_absolute_url())

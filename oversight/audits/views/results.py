@@ -10,10 +10,10 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
-from nerima_core.common.views import as_of
+from nerima_core.common.views import requested_date
 from nerima_core.organization import rules
-from nerima_core.web.editing import ActionView
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.service_views import ActionView
 from oversight.audits.forms.audits import AnswerAuditForm, EvidenceForm
 from oversight.audits.independence import is_own_audit
 from oversight.audits.methods import is_method_contradicted
@@ -22,7 +22,7 @@ from oversight.audits.plan_access import PLAN_ACTIONS, PlanAccess, plan_access
 from oversight.audits.precheck import precheck
 from oversight.audits.services import results as services
 from oversight.audits.services.findings import add_finding
-from oversight.audits.steps import Progress
+from oversight.audits.steps import AuditProgress
 from oversight.audits.views.base import AuditFormView, audits_with_parts
 from oversight.audits.visibility import hides_result, require_visible_result
 
@@ -59,7 +59,7 @@ def view_audit(request: HttpRequest, pk: int) -> HttpResponse:
         "may": may,
         "needs_reason": access is PlanAccess.WITH_REASON,
         "is_method_contradicted": is_method_contradicted(audit, audit.team),
-        "steps": Progress(audit, audit.team, audit.found, request.user, may, is_hidden).steps(),
+        "steps": AuditProgress(audit, audit.team, audit.found, request.user, may, is_hidden).steps(),
     }
     return render(request, "audits/audit.html", context)
 
@@ -68,7 +68,7 @@ def view_audit(request: HttpRequest, pk: int) -> HttpResponse:
 def audit_precheck(request: HttpRequest, pk: int) -> HttpResponse:
     """監査の事前点検: what the registers say about the department on the day asked, else today."""
     audit = rules.find(audits_with_parts(), request.user, "audit_precheck", pk=pk)
-    asked = as_of(request)
+    asked = requested_date(request)
     checked = precheck(audit.department, asked.day, request.user)
     context = {
         "audit": audit,

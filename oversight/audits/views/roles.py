@@ -1,6 +1,6 @@
 """Who held which role on a day."""
 
-from nerima_core.common.last_days import last_day
+from nerima_core.common.inclusive_end_dates import last_day
 from nerima_core.history.periods import PeriodQuerySet
 from nerima_core.organization.models import Assignment
 from nerima_core.web.columns import DATE, Column

@@ -10,11 +10,11 @@ from django.views.decorators.http import require_GET
 
 from nerima_core.common.paging import ListPage
 from nerima_core.common.templatetags.ui import chip
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.history.anchors import is_in_chain
 from nerima_core.history.changes import Change
-from nerima_core.history.differences import differences
-from nerima_core.history.verifying import Fault
+from nerima_core.history.fault_details import differences
+from nerima_core.history.verification import Fault
 from nerima_core.notices.presenting import job_row
 from nerima_core.organization import rules
 from nerima_core.web.columns import NUMBER, Column
@@ -69,7 +69,7 @@ class CheckTrailView(TrailCheckListView):
 
     def post(self, request: HttpRequest) -> HttpResponse:
         services.ask_for_check(actor=self.user)
-        return go_to(request, "trail_check_list")
+        return htmx_redirect(request, "trail_check_list")
 
 
 @require_GET

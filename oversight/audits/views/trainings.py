@@ -6,14 +6,14 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
-from nerima_core.common.tables.figures import FigureText
+from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
-from nerima_core.web.columns import DATE, Column, Kind, extra_column
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.columns import DATE, Column, ColumnKind, extra_column
 from nerima_core.web.filters import LinkFilter, YearParameter
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ServiceFormView
 from oversight.audits.forms.trainings import EditTrainingForm, TrainingForm
 from oversight.audits.independence import same_work
 from oversight.audits.models import Training, TrainingKind
@@ -33,7 +33,7 @@ class TrainingListView(ListView):
         Column("実施日", "held_on", DATE),
         Column("対象", "whom"),
         Column("参加した人数", "turnout", "nowrap", export_value=lambda row: FigureText(row.turnout)),
-        extra_column("年度", "held_on", Kind.YEAR),
+        extra_column("年度", "held_on", ColumnKind.YEAR),
     ]
     department = "department"
     filters = [

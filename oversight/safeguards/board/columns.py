@@ -12,7 +12,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.countdown import Countdown
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Department
-from nerima_core.web.figures import DONE, NOT_APPLICABLE, OPEN, OVERDUE, SHOWN, WARD, Figure
+from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE, OPEN, OVERDUE, SHOWN, WARD, Figure
 from oversight.audits.rotation.schedule import Schedule
 from oversight.audits.rotation.status import audit_status
 from oversight.safeguards.board import evidence

@@ -10,7 +10,7 @@ from django.db.models import Count, Q, QuerySet
 from nerima_core.common import fiscal_year
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import format_date
-from nerima_core.web.figures import DONE, NOT_APPLICABLE
+from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE
 from oversight.assessments.models import WorkDepartment
 from oversight.safeguards.board.scopes import Scope
 from oversight.safeguards.models import (

@@ -9,11 +9,11 @@ from django.db.models import QuerySet
 from django.template.loader import render_to_string
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.last_days import last_day
+from nerima_core.common.inclusive_end_dates import last_day
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Department
 from nerima_core.printing import output, pdf
-from nerima_core.web.figures import DONE, NOT_APPLICABLE, STATE_LABELS
+from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE, STATE_LABELS
 from oversight.audits.models import Audit, AuditFinding, AuditStatus
 from oversight.audits.rotation.schedule import Schedule
 from oversight.safeguards.board import evidence

@@ -12,7 +12,7 @@ from django.db.models import Count
 from django.urls import reverse
 
 from nerima_core.common import fiscal_year
-from nerima_core.web.figures import WARD, Figure
+from nerima_core.web.linked_counts import WARD, Figure
 from oversight.audits.models import Audit, FindingStatus, Training
 from oversight.audits.rotation.status import audit_status
 from oversight.safeguards.board import evidence

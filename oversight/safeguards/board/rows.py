@@ -7,10 +7,10 @@ from functools import cached_property
 
 from django.db.models import Max
 
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
+from nerima_core.organization.features import codes_off, is_on
 from nerima_core.organization.models import Department
-from nerima_core.organization.modules import codes_off, is_on
-from nerima_core.web.figures import NOT_APPLICABLE, OPEN, OVERDUE
+from nerima_core.web.linked_counts import NOT_APPLICABLE, OPEN, OVERDUE
 from oversight.safeguards.board.columns import COLUMNS, Cell, Total, worst
 from oversight.safeguards.board.evidence import courses
 from oversight.safeguards.board.scopes import Scope
@@ -20,7 +20,7 @@ _OFF = Cell(NOT_APPLICABLE, "未開始")
 
 
 @dataclass(frozen=True)
-class Row:
+class BoardRow:
     """One 課. `url` is its own page."""
 
     department: Department
@@ -54,12 +54,12 @@ class Board:
     """Its rows, those furthest behind first; and the total of each duty that is switched on."""
 
     scope: Scope
-    rows: list[Row]
+    rows: list[BoardRow]
     totals: Mapping[str, Total]
     has_courses: bool
 
 
-_BOARDS: Memo[Board] = Memo()
+_BOARDS: ResultCache[Board] = ResultCache()
 
 
 def board_of(year: int, today: date) -> Board:
@@ -74,7 +74,7 @@ def read_board(year: int, today: date) -> Board:
     reminders = SafeguardReminder.objects.filter(plan__fiscal_year=year).order_by()
     reminded = dict(reminders.values_list("department").annotate(last=Max("reminded_on")))
     rows = [
-        Row(
+        BoardRow(
             section,
             {duty: columns[duty][0][section] if duty in columns else _OFF for duty in COLUMNS},
             max((reminded[pk] for pk in line if pk in reminded), default=None),

@@ -8,11 +8,11 @@ from typing import Any
 
 from django.urls import reverse
 
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.lineage import Lineage
 from nerima_core.organization.models import Department, DepartmentKind, User
-from nerima_core.web.figures import DONE, OPEN, OVERDUE, day_within
+from nerima_core.web.linked_counts import DONE, OPEN, OVERDUE, day_within
 from oversight.safeguards.models import SafeguardPlan
 
 

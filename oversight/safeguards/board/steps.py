@@ -7,20 +7,20 @@ from django.urls import reverse
 
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.figures import DONE, NOT_APPLICABLE, OVERDUE
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE, OVERDUE
+from nerima_core.web.steps import Button, Step, StepLink
 from oversight.audits.models import AuditItem, FindingStatus, Register
 from oversight.audits.precheck import Checked, precheck
 from oversight.safeguards.board import evidence
 from oversight.safeguards.board.columns import Cell
-from oversight.safeguards.board.rows import Row, board_of
+from oversight.safeguards.board.rows import BoardRow, board_of
 from oversight.safeguards.board.scopes import Scope
 from oversight.safeguards.models import CheckStatus, Duty, SelfCheck
 
 _FAULTS_SHOWN = 3
 
 
-def steps_of(row: Row, scope: Scope, user: User) -> list[Step]:
+def steps_of(row: BoardRow, scope: Scope, user: User) -> list[Step]:
     """`scope` is that of the row's 課 alone. Of the duties that are switched on."""
     query, may_write = f"?year={scope.year}&section={row.department.pk}", not scope.plan.closed_on
     may_write = may_write and rules.may_on(user, "designate_staff", row.department)
@@ -41,14 +41,14 @@ def steps_of(row: Row, scope: Scope, user: User) -> list[Step]:
     ]
     unmet = evidence.unmet_answers(scope.year).filter(sheet__department__in=scope.departments)
     if statuses := list(unmet.values_list("status", flat=True)):
-        done, link = statuses.count(FindingStatus.DONE), Link("一覧", reverse("remedy_list") + query)
+        done, link = statuses.count(FindingStatus.DONE), StepLink("一覧", reverse("remedy_list") + query)
         found.append(Step("自己点検の改善", done == len(statuses), note=f"改善済 {done}/{len(statuses)}", links=[link]))
     return found
 
 
 def _step(duty: Duty, cell: Cell, button: Button | None, due: date | None) -> Step:
     note = f"期限超過　{cell.words}" if cell.state == OVERDUE and not (due or "超過" in cell.words) else cell.words
-    links = [Link(f"{duty.label}の一覧", cell.listed.url)]
+    links = [StepLink(f"{duty.label}の一覧", cell.listed.url)]
     is_done, is_unneeded = cell.state == DONE, cell.state == NOT_APPLICABLE
     return Step(str(duty.label), is_done, is_unneeded, note=note, links=links, button=button, due=due)
 
@@ -67,13 +67,13 @@ def review_url(period: evidence.Period) -> str:
     return f"{reverse('record_log_review', args=[period.system.pk])}?first={period.first}&last={period.last}"
 
 
-def known_facts(sheet: SelfCheck, registers: Iterable[str], user: User, today: date) -> dict[str, list[Link]]:
+def known_facts(sheet: SelfCheck, registers: Iterable[str], user: User, today: date) -> dict[str, list[StepLink]]:
     """By an item's `register`: the board's cell, or what the audit's precheck finds. A link may have no URL."""
     board, asked = board_of(sheet.plan.fiscal_year, today), set(registers)
     rows = [row for row in board.rows if sheet.department_id in board.scope.lines[row.department]]
     found = {
         duty: [
-            Link(f"{Duty(duty).label}：{row.cells[duty].words}", row.cells[duty].listed.url)
+            StepLink(f"{Duty(duty).label}：{row.cells[duty].words}", row.cells[duty].listed.url)
             for row in rows
             if rules.may_on(user, "safeguard_board", row.department)
         ]
@@ -85,10 +85,10 @@ def known_facts(sheet: SelfCheck, registers: Iterable[str], user: User, today: d
     return found
 
 
-def _faults(checked: Checked) -> Iterator[Link]:
+def _faults(checked: Checked) -> Iterator[StepLink]:
     label = Register(checked.item.register).label
-    yield from (Link(f"{one.title}：{one.words}", one.url) for one in checked.faults[:_FAULTS_SHOWN])
+    yield from (StepLink(f"{one.title}：{one.words}", one.url) for one in checked.faults[:_FAULTS_SHOWN])
     if not checked.faults:
-        yield Link(f"{label}の台帳に、不整合はありません。", "")
+        yield StepLink(f"{label}の台帳に、不整合はありません。", "")
     elif more := len(checked.faults[_FAULTS_SHOWN:]):
-        yield Link(f"ほかに{more:,}件あります。", "")
+        yield StepLink(f"ほかに{more:,}件あります。", "")

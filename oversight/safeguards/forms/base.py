@@ -7,13 +7,13 @@ from django import forms
 from django.forms.models import fields_for_model
 
 from nerima_core.common.tables import limits
-from nerima_core.common.tables.reading import ACCEPTED
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.web.forms import CaseForm, ReasonForm, field_of
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.reader import ACCEPTED
+from nerima_core.web.forms import ReasonForm, TwoColumnForm, field_of
 from oversight.safeguards.imports import ROSTER, Lines, read_lines
 
 
-class RowForm(CaseForm):
+class RowForm(TwoColumnForm):
     """The fields `VALUES` of `model`."""
 
     model: Any

@@ -8,21 +8,21 @@ from django import forms
 from django.core import signing
 from django.utils import timezone
 
-from nerima_core.common.last_days import LastDayForm
+from nerima_core.common.inclusive_end_dates import LastDayForm
 from nerima_core.common.plausibility.codes import shape_doubt
-from nerima_core.common.plausibility.kinds import Kind, doubt
-from nerima_core.common.rows import MOST_ROWS, Column, RowsFormField
+from nerima_core.common.plausibility.kinds import ValueKind, doubt
+from nerima_core.common.row_fields import MOST_ROWS, Column, RowsFormField
 from nerima_core.common.tables.limits import MAX_BYTES
-from nerima_core.common.values.dates import Side
+from nerima_core.common.values.dates import DateDirection
 from nerima_core.exchange.forms import UploadForm
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
-from nerima_core.web.forms import CaseForm, LockedForm, StepForm, day_box
+from nerima_core.web.forms import StepForm, TwoColumnForm, TwoColumnLockForm, date_field
 from oversight.assessments.models import AssessedWork
 from oversight.audits.forms.boxes import sections_today
 from oversight.safeguards.board.evidence import Trainee
 from oversight.safeguards.forms.base import RowForm, TableField
-from oversight.safeguards.imports import Line, Lines
+from oversight.safeguards.imports import Lines, RosterLine
 from oversight.safeguards.models import WARD_POSTS, Course, Designation, DesignationKind
 from oversight.safeguards.services import courses, roster
 
@@ -30,13 +30,13 @@ _SALT = "roster table"
 _PERSON = (Column("number", "職員番号"), Column("name", "氏名", needed=True), Column("post", "職名"))
 
 
-class DesignateForm(CaseForm):
+class DesignateForm(TwoColumnForm):
     """名簿への登録: typed or pasted rows, or a file."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), required=False)
     kind = forms.ChoiceField(label="区分", choices=DesignationKind.choices)
     work = forms.ChoiceField(label="事務", required=False)
-    valid_from = day_box("指定日", initial=timezone.localdate)
+    valid_from = date_field("指定日", initial=timezone.localdate)
     work_name = forms.CharField(label="一覧にない事務の名称", max_length=200, required=False)
     people = RowsFormField(
         label="職員",
@@ -75,7 +75,7 @@ class DesignateForm(CaseForm):
         if given.get("table") and not (given.get("file") or given.get("people")):
             with suppress(signing.BadSignature):
                 rows, notes = signing.loads(given["table"], salt=_SALT)
-                given["file"] = Lines([Line(*row) for row in rows], notes)
+                given["file"] = Lines([RosterLine(*row) for row in rows], notes)
         if not {"people", "file"} & self.errors.keys() and bool(given.get("people")) == bool(given.get("file")):
             self.add_error("people", "職員を入力するか、名簿のファイルを添付するか、どちらか一方にしてください。")
         if given.get("work") and given.get("work_name"):
@@ -86,7 +86,7 @@ class DesignateForm(CaseForm):
         """Add a box for each doubtful number and each doubtful new name; say whether one is unticked."""
         rows = self.cleaned_data["file"].rows if self.cleaned_data["file"] else ()
         names = ((line.cells.get("name", ""), line.place) for line in rows)
-        asked = {name: f"{place}：{words}" for name, place in names if (words := doubt(name, Kind.PERSON))}
+        asked = {name: f"{place}：{words}" for name, place in names if (words := doubt(name, ValueKind.PERSON))}
         known = set(Designation.objects.standing().values_list("name", flat=True)) if asked else set()
         choices = [(name, words) for name, words in asked.items() if name not in known]
         choices += _doubtful_numbers(rows)
@@ -106,13 +106,13 @@ class DesignateForm(CaseForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given = self.cleaned_data
-        typed = [Line(f"{at}行目", cells) for at, cells in enumerate(given["people"], start=1)]
+        typed = [RosterLine(f"{at}行目", cells) for at, cells in enumerate(given["people"], start=1)]
         defaults = {name: given[name] for name in ("department", "kind", "valid_from")}
         defaults["work_name"] = given["work"] or given["work_name"]
         return {"lines": typed or given["file"].rows, "defaults": defaults}
 
 
-class DesignationForm(LastDayForm, RowForm, LockedForm):
+class DesignationForm(LastDayForm, RowForm, TwoColumnLockForm):
     """指定の編集・解除."""
 
     model, VALUES = Designation, roster.FIELDS
@@ -128,14 +128,14 @@ class CourseForm(RowForm):
     model, VALUES = Course, courses.FIELDS
 
 
-class EditCourseForm(CourseForm, LockedForm):
+class EditCourseForm(CourseForm, TwoColumnLockForm):
     """A stored one."""
 
 
 class ImportAttendanceForm(UploadForm):
     """受講記録の取込み. The review asks about another course's title."""
 
-    attended_on = day_box("受講した日", required=False, side=Side.PAST)
+    attended_on = date_field("受講した日", required=False, side=DateDirection.PAST)
     optional_notes = {"attended_on": "一覧に日付がない場合"}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -146,7 +146,7 @@ class ImportAttendanceForm(UploadForm):
 class TickAttendanceForm(StepForm):
     """受講の登録: a group of boxes for each course that has absentees."""
 
-    attended_on = day_box("受講した日", initial=timezone.localdate, side=Side.PAST)
+    attended_on = date_field("受講した日", initial=timezone.localdate, side=DateDirection.PAST)
     is_excused = forms.BooleanField(label="受講ではなく、免除として登録する（休職中など）", required=False)
 
     def __init__(self, *args: Any, trainees: Sequence[Trainee], **kwargs: Any) -> None:
@@ -180,7 +180,7 @@ class TickAttendanceForm(StepForm):
         return {"ticks": ticks} | given
 
 
-def _doubtful_numbers(lines: Sequence[Line]) -> list[tuple[str, str]]:
+def _doubtful_numbers(lines: Sequence[RosterLine]) -> list[tuple[str, str]]:
     """Lost zeros raise no doubt here, because the roster compares numbers without them."""
     doubts = {}
     for line in lines:

@@ -6,15 +6,15 @@ from typing import Any
 from django import forms
 
 from nerima_core.common.explicit_answers import yes_or_no
-from nerima_core.organization import modules
-from nerima_core.web.forms import LockedForm, StepForm, text_box
-from oversight.safeguards.board.rows import Row
+from nerima_core.organization import features
+from nerima_core.web.forms import StepForm, TwoColumnLockForm, textarea_field
+from oversight.safeguards.board.rows import BoardRow
 from oversight.safeguards.forms.base import RowForm
 from oversight.safeguards.models import LogReview, SafeguardPlan
 from oversight.safeguards.services import logs, plans
 
 
-class PlanForm(RowForm, LockedForm):
+class PlanForm(RowForm, TwoColumnLockForm):
     """計画と期限."""
 
     model, VALUES = SafeguardPlan, plans.FIELDS
@@ -22,12 +22,12 @@ class PlanForm(RowForm, LockedForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for name in filter(lambda name: not modules.is_on(name), plans.FIELDS):
+        for name in filter(lambda name: not features.is_on(name), plans.FIELDS):
             self.fields[name].disabled = True  # it keeps its value, and is not shown
 
     def lines(self) -> list[list[forms.BoundField]]:
         """Each duty with its days."""
-        return [[self[name] for name in line if modules.is_on(name)] for line in plans.FIELD_GROUPS]
+        return [[self[name] for name in line if features.is_on(name)] for line in plans.FIELD_GROUPS]
 
 
 class RemindForm(StepForm):
@@ -36,9 +36,9 @@ class RemindForm(StepForm):
     departments = forms.TypedMultipleChoiceField(
         label="督促する課と内容", coerce=int, widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
     )
-    note = text_box("添える文", 2, required=False)
+    note = textarea_field("添える文", 2, required=False)
 
-    def __init__(self, *args: Any, rows: Sequence[Row], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, rows: Sequence[BoardRow], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         field: Any = self.fields["departments"]
         field.choices = [(row.department.pk, f"{row.department.full_name}　{row.owed_words}") for row in rows]
@@ -79,5 +79,5 @@ class RecordReviewForm(ReviewForm):
             )
 
 
-class EditReviewForm(ReviewForm, LockedForm):
+class EditReviewForm(ReviewForm, TwoColumnLockForm):
     """A stored one."""

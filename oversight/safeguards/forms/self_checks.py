@@ -7,15 +7,15 @@ from django import forms
 from django.db.models import Model
 from django.utils import timezone
 
-from nerima_core.common.values.dates import Side
+from nerima_core.common.values.dates import DateDirection
 from nerima_core.files.forms import CheckedFileField
-from nerima_core.web.forms import RowForm, day_box, text_box
+from nerima_core.web.forms import OptimisticLockForm, date_field, textarea_field
 from oversight.audits.models import FindingStatus
 from oversight.safeguards.models import CheckReply, SelfCheckAnswer
-from oversight.safeguards.services.self_checks import PROOF, Said
+from oversight.safeguards.services.self_checks import PROOF, ItemAnswer
 
 
-class AnswerForm(RowForm):
+class AnswerForm(OptimisticLockForm):
     """Three fields an item. Until the first save they hold the adopted answers, `earlier` by the items' keys."""
 
     def __init__(
@@ -28,8 +28,10 @@ class AnswerForm(RowForm):
             self.fields[f"reply_{key}"] = forms.ChoiceField(
                 label=f"{place}. {row.text}", choices=CheckReply, required=False, widget=forms.RadioSelect
             )
-            self.fields[f"measure_{key}"] = text_box(f"項目{place}の改善策", 2, required=False)
-            self.fields[f"due_{key}"] = day_box(f"項目{place}の改善の期限", required=False, side=Side.FUTURE)
+            self.fields[f"measure_{key}"] = textarea_field(f"項目{place}の改善策", 2, required=False)
+            self.fields[f"due_{key}"] = date_field(
+                f"項目{place}の改善の期限", required=False, side=DateDirection.FUTURE
+            )
             # A 否 that was remedied since is asked afresh.
             if row.pk or first.status != FindingStatus.DONE:
                 self.initial = dict(self.initial) | {
@@ -46,16 +48,16 @@ class AnswerForm(RowForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments; only a 否 keeps its measure."""
-        said = {key: Said(*(self.cleaned_data[field.name] for field in self.fields_of(key))) for key in self.keys}
-        answers = {key: one if one.reply == CheckReply.UNMET else Said(one.reply) for key, one in said.items()}
+        said = {key: ItemAnswer(*(self.cleaned_data[field.name] for field in self.fields_of(key))) for key in self.keys}
+        answers = {key: one if one.reply == CheckReply.UNMET else ItemAnswer(one.reply) for key, one in said.items()}
         return {"answers": answers, "lock": self.cleaned_data["lock"]}
 
 
-class RemedyForm(RowForm):
+class RemedyForm(OptimisticLockForm):
     """改善の報告."""
 
-    improvement = text_box("改善の内容")
-    improved_on = day_box("改善した日", initial=timezone.localdate, side=Side.PAST)
+    improvement = textarea_field("改善の内容")
+    improved_on = date_field("改善した日", initial=timezone.localdate, side=DateDirection.PAST)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 from oversight.safeguards.models.plans import SafeguardPlan
@@ -28,7 +28,7 @@ class Course(CountedSaves, TrackedModel):
     is_removed = models.BooleanField("取消し", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
 
-    objects: ClassVar = StandingQuerySet.as_manager()
+    objects: ClassVar = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "研修の計画"
@@ -71,7 +71,7 @@ class CourseAttendance(DepartmentScoped, TrackedModel):
     is_removed = models.BooleanField("取消し", default=False)
     token = models.UUIDField("送信票", editable=False, db_index=True)  # shared by the rows of one table
 
-    objects: ClassVar = StandingQuerySet.as_manager()
+    objects: ClassVar = SoftDeleteQuerySet.as_manager()
 
     class Meta:
         verbose_name = "受講記録"

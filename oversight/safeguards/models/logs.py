@@ -9,13 +9,13 @@ from django.db.models import Q
 from django.urls import reverse
 
 from incidents.models import Incident, IncidentStatus
-from nerima_core.common.pages import HasPage
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.validators import reason_text
 from nerima_core.common.wareki import format_date
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
-from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 from nerima_core.organization.models import Department, DepartmentKind
 from nerima_core.organization.scoping import DepartmentScoped
 
@@ -62,7 +62,7 @@ class LoggedSystem(DepartmentScoped, TrackedModel):
         return reverse("log_period_list")
 
 
-class LogReviewQuerySet(StandingQuerySet):
+class LogReviewQuerySet(SoftDeleteQuerySet):
     """Reads of the reviews."""
 
     def with_open_anomaly(self) -> Self:

@@ -10,11 +10,11 @@ from django.db import models
 from django.db.models import Q
 from django.urls import reverse
 
-from nerima_core.files.blackout.patterns import my_numbers
+from nerima_core.files.redaction_engine.patterns import my_numbers
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.periods import period_is_not_empty
-from nerima_core.history.removal import StandingQuerySet
+from nerima_core.history.soft_delete import SoftDeleteQuerySet
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 from oversight.assessments.models import AssessedWork
@@ -44,7 +44,7 @@ def number_key(text: str) -> str:
     return re.sub("^0+(?=.)", "", plain_number(text).upper())
 
 
-class DesignationQuerySet(StandingQuerySet):
+class DesignationQuerySet(SoftDeleteQuerySet):
     """Reads of the roster."""
 
     def as_of(self, day: date) -> Self:

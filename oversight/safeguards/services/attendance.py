@@ -7,9 +7,9 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.web.figures import day_within
+from nerima_core.web.linked_counts import day_within
 from oversight.safeguards.models import Course, CourseAttendance, Designation, Duty
 from oversight.safeguards.models.roster import number_key
 from oversight.safeguards.services.rows import require_open

@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from nerima_core.common import fiscal_year
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from oversight.safeguards.models import Course, CourseAttendance, Duty, SafeguardPlan
 from oversight.safeguards.models.roster import number_key

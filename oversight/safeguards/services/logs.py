@@ -14,7 +14,7 @@ from incidents.models import Incident, IncidentStatus
 from nerima_core.common.municipality import localize
 from nerima_core.common.text import name_key
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from oversight.safeguards.models import LoggedSystem, LogReview
 from oversight.safeguards.services.rows import cancel, locked, require_past

@@ -6,14 +6,14 @@ from datetime import date, datetime
 from django.db import transaction
 from django.utils import timezone
 
-from nerima_core.common import failures, municipality
+from nerima_core.common import error_isolation, municipality
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.notices.mail_text import with_note
 from nerima_core.notices.services import tell
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.charge_holders import SECTION_STAFF, holders
-from oversight.safeguards.board.rows import Row, board_of
+from oversight.safeguards.board.rows import BoardRow, board_of
 from oversight.safeguards.models import Duty, SafeguardPlan, SafeguardReminder
 from oversight.safeguards.services.plans import send_self_checks
 from oversight.safeguards.services.rows import locked, require_open
@@ -39,10 +39,10 @@ def remind_safeguards(
 def follow_up(now: datetime) -> None:
     """For the night: a new 課 gets its self-check."""
     municipality.current()  # a job has not read which modules are on
-    if not modules.is_on(Duty.SELF_CHECK):
+    if not features.is_on(Duty.SELF_CHECK):
         return
     day = timezone.localdate(now)
-    failures.each(SafeguardPlan.objects.filter(closed_on=None), lambda plan: _follow_up(plan, day))
+    error_isolation.each(SafeguardPlan.objects.filter(closed_on=None), lambda plan: _follow_up(plan, day))
 
 
 @transaction.atomic
@@ -51,7 +51,7 @@ def _follow_up(plan: SafeguardPlan, day: date) -> None:
     send_self_checks(plan, actor=SYSTEM, on=day)
 
 
-def _remind(plan: SafeguardPlan, rows: Iterable[Row], note: str, actor: Actor, on: date) -> Reminded:
+def _remind(plan: SafeguardPlan, rows: Iterable[BoardRow], note: str, actor: Actor, on: date) -> Reminded:
     told, without = 0, []
     for row in rows:
         people = holders(SECTION_STAFF, on, row.department)

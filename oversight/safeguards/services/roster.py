@@ -17,11 +17,11 @@ from nerima_core.common.values.dates import Around
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange.departments import DepartmentBook
 from nerima_core.history import bulk
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
 from oversight.assessments.models import AssessedWork
-from oversight.safeguards.imports import Line, day_in, each
+from oversight.safeguards.imports import RosterLine, day_in, each
 from oversight.safeguards.models import WARD_POSTS, Designation, DesignationKind, SafeguardPlan
 from oversight.safeguards.models.roster import number_key, plain_number
 from oversight.safeguards.services.rows import Entered, cancel, locked
@@ -32,7 +32,7 @@ _SINGLE_POSTS = (DesignationKind.MANAGER, *WARD_POSTS)
 
 
 @transaction.atomic
-def designate_staff(*, lines: Sequence[Line], defaults: Mapping[str, Any], actor: Actor) -> Entered:
+def designate_staff(*, lines: Sequence[RosterLine], defaults: Mapping[str, Any], actor: Actor) -> Entered:
     """名簿への登録. `defaults` (department, kind, work_name, valid_from) hold where a row has no such cell.
 
     Who is designated so already is left as they are. Raises ValidationError with the rows at fault.

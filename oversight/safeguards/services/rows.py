@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from nerima_core.common.wareki import format_date
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import locks, rules
 from oversight.safeguards.models import SafeguardPlan
 
@@ -24,7 +24,7 @@ class Entered(NamedTuple):
 
 def locked(row: Any, actor: Actor, action: str) -> Any:
     """As it is stored now. Raises NotPermitted, and DomainError for a cancelled one."""
-    row = locks.locked(row, actor, action)
+    row = locks.lock_and_authorize(row, actor, action)
     if getattr(row, "is_removed", False):
         raise DomainError(f"「{row}」は、取り消されています。")
     return row

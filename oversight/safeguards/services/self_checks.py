@@ -13,7 +13,7 @@ from nerima_core.files import services as files
 from nerima_core.files.forms import Upload
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import paper_approvals
@@ -29,7 +29,7 @@ from registry.records.surveys.services.campaigns import tell_department
 PROOF = "self-check-proof"
 
 
-class Said(NamedTuple):
+class ItemAnswer(NamedTuple):
     """What a department enters for one item."""
 
     reply: str
@@ -46,13 +46,15 @@ def answers_of(sheet: SelfCheck, today: date) -> list[SelfCheckAnswer]:
 
 
 @transaction.atomic
-def answer_self_check(sheet: SelfCheck, *, answers: Mapping[int, Said], lock: int, actor: Actor, on: date) -> SelfCheck:
+def answer_self_check(
+    sheet: SelfCheck, *, answers: Mapping[int, ItemAnswer], lock: int, actor: Actor, on: date
+) -> SelfCheck:
     """自己点検の回答, by the items' keys; it may be incomplete."""
     sheet = _locked(sheet, actor, "answer_self_check")
     sheet.check_lock(lock)
     new, changed = list[SelfCheckAnswer](), list[SelfCheckAnswer]()
     for row in answers_of(sheet, on):
-        before = Said(row.reply, row.measure, row.due_on)
+        before = ItemAnswer(row.reply, row.measure, row.due_on)
         said = answers.get(row.item_id, before)
         if row.pk and said == before:
             continue

@@ -9,17 +9,17 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.common.wareki import FIRST_DAY
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import with_predecessors
 from nerima_core.web.base import PageMixin
-from nerima_core.web.columns import Column, Kind
-from nerima_core.web.editing import ServiceFormView
-from nerima_core.web.figures import DONE, NOT_APPLICABLE, SECTION, SHOWN, STATE_LABELS, state_cell
+from nerima_core.web.columns import Column, ColumnKind
 from nerima_core.web.filters import ChipFilter, YearParameter
+from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE, SECTION, SHOWN, STATE_LABELS, state_cell
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ServiceFormView
 from oversight.safeguards.board.scopes import Scope, within_reach
 from oversight.safeguards.forms.base import CancelForm
 
@@ -53,7 +53,7 @@ class YearMixin(PageMixin):
     @cached_property
     def scope(self) -> Scope:
         """The 課 that the user may see here, or the one of them that is named."""
-        only, named = within_reach(self.user, self.url_name), row_number(self.request.GET.get("section", ""))
+        only, named = within_reach(self.user, self.url_name), parse_pk(self.request.GET.get("section", ""))
         return Scope(self.year, self.today, only if named is None else {named} if only is None else {named} & only)
 
     @cached_property
@@ -109,11 +109,15 @@ class EvidenceListView(YearListView):
 
     def department_column(self) -> Column:
         """Under today's name."""
-        return Column("所管課", lambda line: self.scope.name_of(line.department_id), kind=Kind.CHOICE)
+        return Column("所管課", lambda line: self.scope.name_of(line.department_id), kind=ColumnKind.CHOICE)
 
 
 STATE = Column(
-    "状態", lambda line: STATE_LABELS[line.state], "nowrap", html=lambda line: state_cell(line.state), kind=Kind.CHOICE
+    "状態",
+    lambda line: STATE_LABELS[line.state],
+    "nowrap",
+    html=lambda line: state_cell(line.state),
+    kind=ColumnKind.CHOICE,
 )
 
 

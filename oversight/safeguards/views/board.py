@@ -17,18 +17,18 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.paging import ListPage
 from nerima_core.common.templatetags.ui import icon
 from nerima_core.common.wareki import format_date
-from nerima_core.common.working_days import rolled
-from nerima_core.organization import modules, rules
-from nerima_core.printing.answering import answer_pdf
-from nerima_core.web.columns import DATE, Column, Kind
-from nerima_core.web.figures import DONE, NOT_APPLICABLE, OPEN, OVERDUE, SHOWN, STATE_LABELS
+from nerima_core.common.working_days import working_day_on_or_after
+from nerima_core.organization import features, rules
+from nerima_core.printing.responses import pdf_response
+from nerima_core.web.columns import DATE, Column, ColumnKind
 from nerima_core.web.filters import ChipFilter, ParameterFilter
 from nerima_core.web.forms import ReasonForm
-from nerima_core.web.steps import Link
+from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE, OPEN, OVERDUE, SHOWN, STATE_LABELS
+from nerima_core.web.steps import StepLink
 from oversight.safeguards.board import evidence, papers
 from oversight.safeguards.board.deadlines import last_deadline
 from oversight.safeguards.board.report import draft
-from oversight.safeguards.board.rows import Board, Row, board_of
+from oversight.safeguards.board.rows import Board, BoardRow, board_of
 from oversight.safeguards.board.scopes import within_reach
 from oversight.safeguards.board.steps import steps_of
 from oversight.safeguards.forms.plans import PlanForm, RemindForm
@@ -40,7 +40,7 @@ _ICONS = {DONE: "check", OPEN: "clock", OVERDUE: "alert", NOT_APPLICABLE: "dash"
 _SHOWN = {"due": "対象", OVERDUE: "遅れあり", OPEN: "実施中", DONE: "完了"}
 
 
-def _cell(duty: str, row: Row) -> SafeString:
+def _cell(duty: str, row: BoardRow) -> SafeString:
     """Without a template: a page has three hundred."""
     cell = row.cells[duty]
     note = f'<span class="two">{escape(cell.note)}</span>' if cell.note else ""
@@ -57,12 +57,12 @@ def _duty_column(duty: Duty) -> Column:
         str(duty.label),
         lambda row: row.cells[duty].words,
         html=partial(_cell, duty),
-        kind=Kind.CHOICE,
+        kind=ColumnKind.CHOICE,
         plain=lambda row: STATE_LABELS[row.cells[duty].state],
     )
 
 
-def _division(row: Row) -> str:
+def _division(row: BoardRow) -> str:
     return row.department.parent.name if row.department.parent else ""
 
 
@@ -78,11 +78,11 @@ class BoardView(YearListView):
             "department.name",
             link="url",
             below=lambda row: f'<span class="two">{escape(_division(row))}</span>',
-            kind=Kind.TEXT,
+            kind=ColumnKind.TEXT,
         ),
         *map(_duty_column, Duty),
-        Column("督促した日", "reminded_on", DATE, kind=Kind.DATE),
-        Column("部", _division, kind=Kind.CHOICE, is_extra=True),
+        Column("督促した日", "reminded_on", DATE, kind=ColumnKind.DATE),
+        Column("部", _division, kind=ColumnKind.CHOICE, is_extra=True),
     ]
     filters = [YEAR, ParameterFilter("duty", "措置", Duty.choices), ChipFilter("show", choices=_SHOWN.items())]
 
@@ -91,24 +91,24 @@ class BoardView(YearListView):
         return board_of(self.year, self.today)
 
     @cached_property
-    def visible(self) -> list[Row]:
+    def visible(self) -> list[BoardRow]:
         only = within_reach(self.user, self.url_name)
         return [row for row in self.board.rows if only is None or row.department.pk in only]
 
-    def get_queryset(self) -> list[Row]:
+    def get_queryset(self) -> list[BoardRow]:
         return self.visible
 
     def get_columns(self) -> list[Column]:
-        off = {duty.label for duty in Duty if not modules.is_on(duty)}
+        off = {duty.label for duty in Duty if not features.is_on(duty)}
         return [column for column in self.columns if column.label not in off]
 
-    def _state(self, row: Row) -> str:
+    def _state(self, row: BoardRow) -> str:
         return row.cells[self.values["duty"]].state if "duty" in self.values else row.state
 
-    def filter_duty(self, rows: list[Row], duty: str) -> list[Row]:
+    def filter_duty(self, rows: list[BoardRow], duty: str) -> list[BoardRow]:
         return rows
 
-    def filter_show(self, rows: list[Row], show: str) -> list[Row]:
+    def filter_show(self, rows: list[BoardRow], show: str) -> list[BoardRow]:
         return [row for row in rows if self._state(row) in SHOWN[show]]
 
     def get_chips(self) -> list[dict[str, Any]]:
@@ -139,22 +139,22 @@ class BoardView(YearListView):
             "primary": self._primary(),
         }
 
-    def _primary(self) -> Link | None:
+    def _primary(self) -> StepLink | None:
         """The next step of whoever looks."""
         plan, training = self.board.scope.plan, self.board.totals.get(Duty.TRAINING)
         if not rules.may(self.user, "plan_safeguards"):
             own = [row for row in self.visible if row.owed and not rules.may_on_all(self.user, self.url_name)]
-            return Link(f"{own[0].department.name}の手順", own[0].url) if own else None
+            return StepLink(f"{own[0].department.name}の手順", own[0].url) if own else None
         if plan.pk is None:
-            return Link(f"{self.year_label}を開始", reverse("plan_safeguards", args=[self.year]))
+            return StepLink(f"{self.year_label}を開始", reverse("plan_safeguards", args=[self.year]))
         if not plan.closed_on:
             if behind := sum(row.is_behind for row in self.visible):
-                return Link(f"遅れのある{behind}課に督促", reverse("remind_safeguards", args=[self.year]))
+                return StepLink(f"遅れのある{behind}課に督促", reverse("remind_safeguards", args=[self.year]))
             if training and not self.board.has_courses:
-                return Link("研修を計画", reverse("plan_course", args=[self.year]))
+                return StepLink("研修を計画", reverse("plan_course", args=[self.year]))
             if training and training.open.count:
-                return Link("受講記録を取り込む", f"{reverse('trainee_list')}?year={self.year}")
-        return Link("実施記録をPDF出力", reverse("print_safeguard_evidence", args=[self.year]))
+                return StepLink("受講記録を取り込む", f"{reverse('trainee_list')}?year={self.year}")
+        return StepLink("実施記録をPDF出力", reverse("print_safeguard_evidence", args=[self.year]))
 
 
 class DepartmentView(YearMixin, generic.TemplateView):
@@ -193,7 +193,7 @@ class PaperView(YearMixin, generic.View):
             printed, name = partial(papers.designations_pdf, self.scope), "designations"
         else:
             printed, name = partial(papers.evidence_pdf, board_of(year, self.today), self.scope), "safeguards"
-        return answer_pdf(request, printed, name=f"{name}-{year}", record=self.scope.plan, back=self.board_url)
+        return pdf_response(request, printed, name=f"{name}-{year}", record=self.scope.plan, back=self.board_url)
 
 
 class PlanFormView(YearMixin, SafeguardFormView):
@@ -223,8 +223,8 @@ class PlanView(PlanFormView):
             initial |= {name: getattr(earlier, name) for name in (*Duty.values, *plans.TITLES, "log_due_day")}
         goes_on = (earlier and earlier.log_review) or self.today > last_day
         proposed = {
-            "handlers_due_on": rolled(min(self.today, last_day) + timedelta(days=30)),
-            "self_check_due_on": rolled(min(self.today, last_day) + timedelta(days=60)),
+            "handlers_due_on": working_day_on_or_after(min(self.today, last_day) + timedelta(days=30)),
+            "self_check_due_on": working_day_on_or_after(min(self.today, last_day) + timedelta(days=60)),
             "logs_from": fiscal_year.first_day(self.year) if goes_on else self.today.replace(day=1),
         }
         duties = {"handlers_due_on": "handlers", "self_check_due_on": "self_check", "logs_from": "log_review"}

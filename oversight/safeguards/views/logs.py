@@ -9,17 +9,17 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.views.decorators.http import require_GET
 
-from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.case import ReportIncidentForm
+from incidents.cases.initial_response import first_hour
 from incidents.cases.views.relations import LinkIncidentView
 from nerima_core.common.paging import ListPage
 from nerima_core.history import changes
 from nerima_core.organization import rules
 from nerima_core.organization.models.departments import heir_for
-from nerima_core.web.columns import DATE, Column, Kind
-from nerima_core.web.figures import SECTION
+from nerima_core.web.columns import DATE, Column, ColumnKind
 from nerima_core.web.filters import ChipFilter, DayParameter
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.linked_counts import SECTION
 from oversight.safeguards.board import evidence
 from oversight.safeguards.board.steps import review_url
 from oversight.safeguards.forms.plans import EditReviewForm, RecordReviewForm
@@ -40,11 +40,11 @@ class PeriodListView(EvidenceListView):
 
     def get_columns(self) -> list[Column]:
         return [
-            Column("システム", "system.name", kind=Kind.CHOICE),
+            Column("システム", "system.name", kind=ColumnKind.CHOICE),
             self.department_column(),
-            Column("対象期間", "days", "nowrap", kind=Kind.DATE, plain="first"),
-            Column("期限", "due_on", DATE, kind=Kind.DATE),
-            Column("点検した日", "reviewed_on", DATE, link=self._review, below=self._record_link, kind=Kind.DATE),
+            Column("対象期間", "days", "nowrap", kind=ColumnKind.DATE, plain="first"),
+            Column("期限", "due_on", DATE, kind=ColumnKind.DATE),
+            Column("点検した日", "reviewed_on", DATE, link=self._review, below=self._record_link, kind=ColumnKind.DATE),
             STATE,
         ]
 

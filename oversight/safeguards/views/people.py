@@ -22,12 +22,12 @@ from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import with_predecessors
-from nerima_core.web.columns import DATE, Column, Kind
-from nerima_core.web.figures import NOT_APPLICABLE, OPEN, OVERDUE, SECTION
+from nerima_core.web.columns import DATE, Column, ColumnKind
+from nerima_core.web.error_handling import errors_to_form
 from nerima_core.web.filters import ChipFilter, SearchFilter
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.last_day_columns import last_day_column
-from nerima_core.web.refusals import refusals_in
+from nerima_core.web.linked_counts import NOT_APPLICABLE, OPEN, OVERDUE, SECTION
 from nerima_core.web.routes import link_to
 from oversight.safeguards import attendance
 from oversight.safeguards.board import evidence
@@ -80,7 +80,7 @@ class RosterView(YearListView):
                 "所管課",
                 lambda row: row.department and row.department.full_name,
                 expression=full_name_of("department"),
-                kind=Kind.CHOICE,
+                kind=ColumnKind.CHOICE,
             ),
             Column("指定日", "valid_from", DATE),
             last_day_column(Designation),
@@ -125,7 +125,7 @@ class DesignateView(YearMixin, SafeguardFormView):
         is_asking, is_fresh = form.ask_about_names(), "file" in self.request.FILES
         if not (is_fresh or is_asking):
             return super().form_valid(form)
-        with refusals_in(form), transaction.atomic():
+        with errors_to_form(form), transaction.atomic():
             _, notes, token = self.perform(form)
             rows = list(Designation.objects.filter(token=token).select_related("department"))
             transaction.set_rollback(True)
@@ -188,12 +188,12 @@ class TraineeListView(EvidenceListView):
 
     def get_columns(self) -> list[Column]:
         return [
-            Column("氏名", "name", kind=Kind.TEXT),
-            Column("職員番号", "number", "nowrap", kind=Kind.TEXT),
+            Column("氏名", "name", kind=ColumnKind.TEXT),
+            Column("職員番号", "number", "nowrap", kind=ColumnKind.TEXT),
             self.department_column(),
-            Column("研修", "course.title", kind=Kind.CHOICE),
-            Column("受講状況", "result", "nowrap", kind=Kind.CHOICE),
-            Column("受講した日", "attended_on", DATE, below=self._cancel_link, kind=Kind.DATE),
+            Column("研修", "course.title", kind=ColumnKind.CHOICE),
+            Column("受講状況", "result", "nowrap", kind=ColumnKind.CHOICE),
+            Column("受講した日", "attended_on", DATE, below=self._cancel_link, kind=ColumnKind.DATE),
             STATE,
         ]
 

@@ -12,12 +12,12 @@ from django.views.decorators.http import require_GET
 from nerima_core.history import changes
 from nerima_core.organization import rules
 from nerima_core.organization.models.departments import with_predecessors
-from nerima_core.web.columns import DATE, NUMBER, Column, Kind, state_column
-from nerima_core.web.editing import ActionView
-from nerima_core.web.figures import SECTION
+from nerima_core.web.columns import DATE, NUMBER, Column, ColumnKind, state_column
 from nerima_core.web.filters import ChipFilter
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.linked_counts import SECTION
 from nerima_core.web.paper_approvals import PaperApprovalMixin
+from nerima_core.web.service_views import ActionView
 from oversight.audits.forms.findings import MoveFindingDueForm
 from oversight.audits.independence import OwnReport
 from oversight.audits.models import FindingStatus
@@ -36,10 +36,10 @@ class SelfCheckListView(EvidenceListView):
     title = "自己点検"
     caption = "{view.year_label}の自己点検票。未提出のものから。"
     columns = [
-        Column("所管課", "sheet.department.full_name", link="sheet.get_absolute_url", kind=Kind.TEXT),
-        Column("提出の状況", "sheet.shown_state.label", "nowrap", kind=Kind.CHOICE),
-        Column("承認日", "sheet.submitted_on", DATE, kind=Kind.DATE),
-        Column("「否」の数", "unmet", NUMBER, kind=Kind.NUMBER),
+        Column("所管課", "sheet.department.full_name", link="sheet.get_absolute_url", kind=ColumnKind.TEXT),
+        Column("提出の状況", "sheet.shown_state.label", "nowrap", kind=ColumnKind.CHOICE),
+        Column("承認日", "sheet.submitted_on", DATE, kind=ColumnKind.DATE),
+        Column("「否」の数", "unmet", NUMBER, kind=ColumnKind.NUMBER),
         STATE,
     ]
 

@@ -6,7 +6,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from nerima_core.web.forms import area
+from nerima_core.web.forms import textarea_widget
 from registry.activities.custom_fields import services
 from registry.activities.models import CustomField
 from registry.activities.models.custom_fields import LONGEST_LABEL, Option, OptionsField
@@ -18,7 +18,7 @@ class CustomFieldForm(forms.ModelForm):
     optional_notes = {"new_options": "選択する項目の場合のみ", "options": "下の欄で変更します"}
 
     new_options = forms.CharField(
-        label="追加する選択肢", required=False, widget=area(4), help_text="1行に1つずつ入力します。"
+        label="追加する選択肢", required=False, widget=textarea_widget(4), help_text="1行に1つずつ入力します。"
     )
     confirmed_count = forms.IntegerField(label="確認した件数", required=False, widget=forms.HiddenInput)
 

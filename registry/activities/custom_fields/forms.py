@@ -5,14 +5,14 @@ from copy import copy
 from django import forms
 
 from nerima_core.common import explicit_answers
-from nerima_core.common.forms import WardModelForm
+from nerima_core.common.forms import ProjectModelForm
 from nerima_core.history.conflicts import Difference
-from nerima_core.web.forms import area
+from nerima_core.web.forms import textarea_widget
 from registry.activities.custom_fields import values
 from registry.activities.models import CustomField, FiledVersion
 
 
-def add_custom_fields(form: WardModelForm) -> None:
+def add_custom_fields(form: ProjectModelForm) -> None:
     """A field that was defined after the page was opened is left out, so that it is neither required nor emptied."""
     version = form.instance
     for field in values.fields_of(version):
@@ -28,7 +28,7 @@ def _form_field(field: CustomField, version: FiledVersion) -> forms.Field:
     choices = [(option["code"], option["label"]) for option in offered]
     form_field: forms.Field
     if field.kind == CustomField.Kind.TEXT:
-        form_field = forms.CharField(widget=area(2))
+        form_field = forms.CharField(widget=textarea_widget(2))
     elif field.kind == CustomField.Kind.SINGLE:
         form_field = forms.ChoiceField(choices=[("", "未記入"), *choices], widget=forms.RadioSelect)
     else:

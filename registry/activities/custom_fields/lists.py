@@ -13,7 +13,7 @@ from django.http import HttpRequest
 from django.utils.text import smart_split, unescape_string_literal
 
 from nerima_core.organization.admin_base import MOST_WORDS, text_cell
-from nerima_core.web.columns import Column, Kind
+from nerima_core.web.columns import Column, ColumnKind
 from nerima_core.web.list_admin import ListAdmin
 from registry.activities.custom_fields.values import fields_of
 from registry.activities.models import CustomField, FiledVersion
@@ -36,7 +36,7 @@ def with_custom_columns(columns: Sequence[Column], register: str, path: str = "c
             label,
             partial(_text, field, path),
             expression=_stored_text(field),
-            kind=Kind.CHOICE if field.options else Kind.TEXT,
+            kind=ColumnKind.CHOICE if field.options else ColumnKind.TEXT,
             choices=field.option_labels,
             is_multiple=field.kind == CustomField.Kind.MULTIPLE,
             is_counted_together=bool(field.options),

@@ -2,10 +2,10 @@
 
 from collections.abc import Mapping
 
-from nerima_core.history.writing import Write
+from nerima_core.history.write_context import WriteContext
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.models import FiledVersion
-from registry.filing.procedure.registers import Register
+from registry.filing.procedure.register_interface import Register
 
 
 class CustomFieldRegister(Register):
@@ -20,7 +20,7 @@ class CustomFieldRegister(Register):
     def missing_labels(self, version: FiledVersion) -> list[str]:
         return super().missing_labels(version) + custom_values.missing_labels(version)
 
-    def fill(self, version: FiledVersion, values: Mapping[str, object], write: Write) -> None:
+    def fill(self, version: FiledVersion, values: Mapping[str, object], write: WriteContext) -> None:
         custom_values.fill(version, values)
         columns = {name: value for name, value in values.items() if not custom_values.is_custom(name)}
         super().fill(version, columns, write)

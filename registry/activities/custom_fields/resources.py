@@ -9,10 +9,10 @@ from nerima_core.common.values import listed
 from nerima_core.exchange.cells import Choice, CustomChoices, Text, UnknownValueError, plain
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.drafts import Draft
-from nerima_core.exchange.importing.values import words_to_choose
+from nerima_core.exchange.importing.cell_cleanup import words_to_choose
 from nerima_core.exchange.lives import Entry, Life
 from nerima_core.exchange.versioned import VersionedResource
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.activities.custom_fields import services, values
 from registry.activities.models import CustomField, FiledVersion
 from registry.activities.models.custom_fields import defined_fields

@@ -7,8 +7,8 @@ from django.db.models import Max, QuerySet
 
 from nerima_core.common.text import name_key
 from nerima_core.exchange import registers
-from nerima_core.exchange.importing.headings import heading_key
-from nerima_core.history.writing import Actor
+from nerima_core.exchange.importing.column_mapping import heading_key
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.activities.custom_fields.values import is_custom
 from registry.activities.models import CustomField

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 
-from nerima_core.printing.cells import Filler, Row
+from nerima_core.printing.cells import Filler, PrintedRow
 from registry.activities.custom_fields.values import INTERNAL_MARK
 from registry.activities.models import CustomField, FiledVersion
 from registry.activities.models.custom_fields import Values, defined_fields
@@ -36,7 +36,7 @@ def marked(box: CustomBox) -> CustomBox:
     return box._replace(label=f"{box.label}\n{INTERNAL_MARK}")
 
 
-def rows(custom_boxes: Sequence[CustomBox], blank: str = "") -> list[Row]:
+def rows(custom_boxes: Sequence[CustomBox], blank: str = "") -> list[PrintedRow]:
     wording = {"labels": {box.name: box.label for box in custom_boxes}, "blanks": {}}
     filler = Filler({box.name: box.text or blank for box in custom_boxes}, {"wording": wording})
     return [filler.text_row(box.name) for box in custom_boxes]

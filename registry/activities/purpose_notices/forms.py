@@ -2,14 +2,14 @@
 
 from django import forms
 
-from nerima_core.web.forms import RowForm, StepForm, text_box
+from nerima_core.web.forms import OptimisticLockForm, StepForm, textarea_field
 from registry.activities.models import ONE_NOTICE, NoticeException
 
 
 class NoticeFields(StepForm):
     """The wording or an exception, never both."""
 
-    purpose_notice = text_box(
+    purpose_notice = textarea_field(
         "利用目的の明示の文言", rows=2, required=False, help_text="帳票に記載している文言（法第62条）。"
     )
     notice_exception = forms.ChoiceField(
@@ -24,5 +24,5 @@ class NoticeFields(StepForm):
         return exception
 
 
-class NoticeForm(NoticeFields, RowForm):
+class NoticeForm(NoticeFields, OptimisticLockForm):
     """利用目的の明示の入力."""

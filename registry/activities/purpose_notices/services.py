@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.activities.models import CollectingForm
 from registry.filing.scheduled_notes import version_name

@@ -6,11 +6,11 @@ from django.db.models import BooleanField, Case, Q, When
 from django.urls import reverse
 
 from nerima_core.organization import rules
-from nerima_core.web.columns import Column, Kind
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.columns import Column, ColumnKind
 from nerima_core.web.filters import ChipFilter, SearchFilter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
+from nerima_core.web.service_views import ServiceFormView
 from registry.activities.models import ActivityVersion, CollectingForm
 from registry.activities.purpose_notices import services
 from registry.activities.purpose_notices.forms import NoticeForm
@@ -40,7 +40,7 @@ class CollectingFormListView(ListView):
             lambda form: _ENTERED[form.is_entered],
             "nowrap",
             expression="is_entered",
-            kind=Kind.YES_NO,
+            kind=ColumnKind.YES_NO,
             choices=_ENTERED,
         ),
         Column("文言", "purpose_notice"),

@@ -20,7 +20,7 @@ from nerima_core.common import write_lock
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.versions import VersionModel
-from nerima_core.history.writing import SYSTEM, Actor, Write
+from nerima_core.history.write_context import SYSTEM, Actor, WriteContext
 from nerima_core.notices.services import tell
 from nerima_core.organization import reassignment, rules
 from nerima_core.organization.charge_holders import holders
@@ -33,11 +33,11 @@ from registry.activities.departments import lasting, outlasts_department, realig
 from registry.activities.models import Activity, ActivityTransfer, ActivityVersion
 from registry.activities.signals import activity_moved
 from registry.activities.transfers import undo_log
-from registry.activities.transfers.holders import heirs, heirs_of, line_of, with_successors
+from registry.activities.transfers.responsible_departments import heirs, heirs_of, line_of, with_successors
 from registry.filing.plan_changes.services import lapse_outdated
 from registry.filing.procedure.corrections import drop_move
-from registry.filing.procedure.undo_effects import BuiltUpon, named
-from registry.filing.procedure.version_writes import store
+from registry.filing.procedure.undo_effects import UndoBlocked, named
+from registry.filing.procedure.version_writes import validate_and_save
 from registry.filing.states import UNDECIDED
 
 
@@ -74,7 +74,7 @@ def transfer_activity(
 
     The same again (a double click) gives the first back. Raises NotTransferable, ValidationError.
     """
-    write = Write(actor, "transfer_activity", reason)
+    write = WriteContext(actor, "transfer_activity", reason)
     version = ACTIVITIES.locked(version, write)
     activity = version.activity_id
     latest = ActivityTransfer.objects.standing().filter(activity=activity).last()
@@ -85,9 +85,9 @@ def transfer_activity(
         activity=version.activity, source=before.department, target=department, on=on, reason=reason.strip(),
         former_responsible=before.responsible,
     )  # fmt: skip
-    store(transfer, write)
+    validate_and_save(transfer, write)
     for later in lasting(activity, on).filter(valid_from__gte=on):
-        store(later, write, department=department, responsible=department.head_title or later.responsible)
+        validate_and_save(later, write, department=department, responsible=department.head_title or later.responsible)
     realign(activity, on, write)
     if outlasts_department(activity, on):
         fault = "この課は、移管日の後に分割または廃止されます。組織改正の日以後に、その後の課へ移管してください。"
@@ -103,7 +103,7 @@ def transfer_activity(
 @write_lock.named_transaction("業務の移管")
 def complete_activity_transfer(transfer: ActivityTransfer, *, actor: Actor) -> ActivityTransfer:
     """移管の実施: move what hangs on the business, once its day has come. Raises NotTransferable."""
-    write = Write(actor, "complete_activity_transfer", transfer.reason)
+    write = WriteContext(actor, "complete_activity_transfer", transfer.reason)
     transfer = _locked(transfer, write)
     if not ActivityTransfer.objects.due(timezone.localdate()).filter(pk=transfer.pk).exists():
         raise NotTransferable("この移管は、移管日の前であるか、実施済みであるか、その日までに業務が廃止されています。")
@@ -130,23 +130,25 @@ def refusal_reported(activity: Activity) -> Iterator[None]:
             tell(user, f"業務 {activity} の移管を実施できませんでした。{why}", url)
 
 
-def complete_passed_transfers(activity: int, write: Write, **kwargs: object) -> None:
+def complete_passed_transfers(activity: int, write: WriteContext, **kwargs: object) -> None:
     """Receives `activity_revived`: a transfer whose day passed while the business was abolished takes effect now."""
     for transfer in ActivityTransfer.objects.due(timezone.localdate()).filter(activity=activity):
-        _complete(transfer, Write(write.actor, "complete_activity_transfer", transfer.reason))
+        _complete(transfer, WriteContext(write.actor, "complete_activity_transfer", transfer.reason))
 
 
-def forget_move(move: VersionModel, on: date, write: Write) -> None:
+def forget_move(move: VersionModel, on: date, write: WriteContext) -> None:
     """The version `move`, which a transfer split off on `on`, never came about: its undo leaves it alone."""
     label, split = move._meta.label, (move.serializable_value("replaces"), {"valid_to": on.isoformat()})
     for transfer in ActivityTransfer.objects.completed().filter(on=on):
         entries = transfer.undo_log["entries"]
         own = [one for one in entries if one["model"] == label]
         if own := [one for one in own if one["pk"] == move.pk or (one["pk"], one["after"]) == split]:
-            store(transfer, write, undo_log=transfer.undo_log | {"entries": [one for one in entries if one not in own]})
+            validate_and_save(
+                transfer, write, undo_log=transfer.undo_log | {"entries": [one for one in entries if one not in own]}
+            )
 
 
-def move_revived(rows: QuerySet, activities: Iterable[Activity], since: date, write: Write) -> None:
+def move_revived(rows: QuerySet, activities: Iterable[Activity], since: date, write: WriteContext) -> None:
     """`rows` had ended on `since` and last again: they go with the transfers that passed them by, and their undos."""
     for transfer in ActivityTransfer.objects.completed().filter(activity__in=activities, on__gte=since):
         log, own = undo_log.UndoLog(transfer.target, transfer.on, write), set(rows.all())
@@ -157,17 +159,17 @@ def move_revived(rows: QuerySet, activities: Iterable[Activity], since: date, wr
         if log.entries:
             held = {*transfer.undo_log["held"], *(f"{one['model']}:{one['pk']}" for one in log.entries)}
             kept = {"entries": transfer.undo_log["entries"] + log.entries, "held": sorted(held)}
-            store(transfer, write, undo_log=kept)
+            validate_and_save(transfer, write, undo_log=kept)
 
 
 @transaction.atomic
 def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Actor) -> ActivityTransfer:
     """移管の取消し: the business never left, and all that went with it is back. Raises NotTransferable, BuiltUpon."""
-    write = Write(actor, "undo_activity_transfer", reason)
+    write = WriteContext(actor, "undo_activity_transfer", reason)
     transfer = _locked(transfer, write)
     if obstacle := undo_obstacle(transfer):
-        raise BuiltUpon(obstacle)
-    store(transfer, write, is_undone=True)
+        raise UndoBlocked(obstacle)
+    validate_and_save(transfer, write, is_undone=True)
     undo_log.reverse(transfer.undo_log.get("entries", []), write)
     activity, on = transfer.activity_id, transfer.on
     if transfer.completed_on is not None:
@@ -182,7 +184,7 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
         own = version.history.filter(department=transfer.source).order_by("-history_id").first()
         former = own.responsible if own else transfer.former_responsible
         responsible = former if is_retitled else version.responsible
-        store(version, write, department=transfer.source, responsible=responsible)
+        validate_and_save(version, write, department=transfer.source, responsible=responsible)
     realign(activity, on, write)
     work_moved.send(None, write=write, activity=activity, entered_at=transfer.entered_at)
     _notify(transfer, "の{source}から{target}への移管（{day}）は、取り消されました。", actor)
@@ -225,7 +227,7 @@ def _giver(activity: int, target: Department, on: date, latest: ActivityTransfer
     return before
 
 
-def _complete(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
+def _complete(transfer: ActivityTransfer, write: WriteContext) -> ActivityTransfer:
     log = undo_log.UndoLog(transfer.target, transfer.on, write)
     moved = []
     for kind in dependents(transfer.activity_id, transfer.source, transfer.on, target=transfer.target_id):
@@ -238,7 +240,7 @@ def _complete(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
     # Also what is over or given up: should an undo revive it, the new department has not added it.
     held = {*_held(transfer), *(_key(row) for _, rows in answers for row in rows)}
     kept = {"entries": log.entries, "held": sorted(held)}
-    store(transfer, write, completed_on=timezone.localdate(), undo_log=kept)
+    validate_and_save(transfer, write, completed_on=timezone.localdate(), undo_log=kept)
     along = f"併せて移管されたもの：{'、'.join(moved)}" if moved else ""
     _notify(transfer, "は、{day}に{source}から{target}へ移管されました。" + along, write.actor)
     lapse_outdated(write)
@@ -263,7 +265,7 @@ def _key(row: Model) -> str:
     return f"{row._meta.label}:{row.pk}"
 
 
-def _locked(transfer: ActivityTransfer, write: Write) -> ActivityTransfer:
+def _locked(transfer: ActivityTransfer, write: WriteContext) -> ActivityTransfer:
     activity = type(transfer.activity).objects.select_for_update().get(pk=transfer.activity_id)
     rules.require(write.actor, write.action, activity)
     list(activity.versions.select_for_update().order_by("pk"))

@@ -8,14 +8,14 @@ from datetime import date
 from django.db import transaction
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM, Actor, Write
+from nerima_core.history.write_context import SYSTEM, Actor, WriteContext
 from nerima_core.organization.models import Department, OrganizationChange
 from nerima_core.organization.models.changes import SPLIT_WAITS
 from nerima_core.organization.models.departments import split_by
 from nerima_core.organization.models.walking import reached
 from registry.activities.models import Activity, ActivityVersion
 from registry.activities.signals import activity_split
-from registry.activities.transfers.holders import heirs_of, split_heirs
+from registry.activities.transfers.responsible_departments import heirs_of, split_heirs
 from registry.activities.transfers.services import dependents, refusal_reported
 from registry.activities.transfers.undo_log import UndoLog
 
@@ -32,7 +32,7 @@ def follow_splits(day: date, actor: Actor = SYSTEM) -> None:
         change.save_as(actor, action=ACTION, reason=REASON)
 
 
-def follow_moved_work(write: Write, activity: int | None = None, **kwargs: object) -> None:
+def follow_moved_work(write: WriteContext, activity: int | None = None, **kwargs: object) -> None:
     """Receives `work_moved`."""
     today = timezone.localdate()
     if activity is not None:
@@ -53,7 +53,7 @@ def _follow(activity: Activity, actor: Actor) -> None:
         list(Activity.objects.select_for_update().filter(pk=activity.pk))
         half = Department.objects.get(pk=next(iter(givers.values())))
         ends = Department.objects.filter(pk__in=givers).values_list("valid_to", flat=True)
-        log = UndoLog(half, max(filter(None, [*ends, half.valid_from])), Write(actor, ACTION, REASON))
+        log = UndoLog(half, max(filter(None, [*ends, half.valid_from])), WriteContext(actor, ACTION, REASON))
         for kind in dependents(activity.pk, half, timezone.localdate(), target=half.pk):
             for row in kind.going:
                 if kind.share.with_activity and row.serializable_value(kind.share.field) in givers:

@@ -7,9 +7,9 @@ from typing import Any
 
 from django.apps import apps
 
-from nerima_core.history.writing import Write
+from nerima_core.history.write_context import WriteContext
 from nerima_core.organization.models import Department
-from registry.filing.procedure.undo_effects import BuiltUpon
+from registry.filing.procedure.undo_effects import UndoBlocked
 from registry.filing.procedure.version_writes import Status, rewrite
 
 AGAIN = "元の課に戻すときは、改めて移管を登録してください。"
@@ -21,7 +21,7 @@ class UndoLog:
 
     target: Department
     on: date
-    write: Write
+    write: WriteContext
     entries: list[dict[str, Any]] = field(default_factory=list)
 
     def change(self, row: Any, **values: Any) -> None:
@@ -44,7 +44,7 @@ class UndoLog:
         )
 
 
-def reverse(entries: Sequence[Mapping[str, Any]], write: Write) -> None:
+def reverse(entries: Sequence[Mapping[str, Any]], write: WriteContext) -> None:
     """Give the rows their values back, last write first. Raises BuiltUpon for a row that has gone on since."""
     for entry in reversed(entries):
         row = _locked(apps.get_model(entry["model"]), entry["pk"])
@@ -54,7 +54,7 @@ def reverse(entries: Sequence[Mapping[str, Any]], write: Write) -> None:
         # A text that somebody has edited stays; one that has gone through a step is no longer ours to rewrite.
         has_gone_on = bool(texts) and getattr(row, "status", None) not in (entry["status"], Status.WITHDRAWN)
         if has_gone_on or set(differing) - set(texts):
-            raise BuiltUpon(f"移管の後に、{row._meta.verbose_name}「{row}」が変更されています。{AGAIN}")
+            raise UndoBlocked(f"移管の後に、{row._meta.verbose_name}「{row}」が変更されています。{AGAIN}")
         _save(row, {name: value for name, value in entry["before"].items() if name not in differing}, write)
 
 
@@ -62,7 +62,7 @@ def _locked(model: Any, pk: int) -> Any:
     return model.objects.select_for_update(of=("self",)).get(pk=pk)
 
 
-def _save(row: Any, values: Mapping[str, Any], write: Write) -> None:
+def _save(row: Any, values: Mapping[str, Any], write: WriteContext) -> None:
     for name, value in values.items():
         setattr(row, name, row._meta.get_field(name).to_python(value))
     if hasattr(row, "lock"):

@@ -11,11 +11,11 @@ from django.utils import timezone
 
 from nerima_core.common.validators import reason_text
 from nerima_core.common.wareki import format_date
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.models import Department, DepartmentKind
-from nerima_core.web.editing import ActionView, ServiceView
-from nerima_core.web.forms import StepForm, area
-from registry.activities import presenting, reading
+from nerima_core.web.forms import StepForm, textarea_widget
+from nerima_core.web.service_views import ActionView, ServiceView
+from registry.activities import field_display, presenting
 from registry.activities.departments import lasting
 from registry.activities.models import Activity, ActivityTransfer
 from registry.activities.transfers import services
@@ -45,7 +45,7 @@ class TransferForm(StepForm):
 
     department = SectionField(label="移管先の課", queryset=Department.objects.none(), empty_label="選択してください")
     on = day_field("移管日", "例：R9.4.1。この日から移管先の所管になります。過去の日も、将来の日も入力できます。")
-    reason = forms.CharField(label="理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="理由", widget=textarea_widget(3), validators=[reason_text])
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -80,7 +80,7 @@ class TransferActivityView(ActivityStepView):
             )
             for kind in services.dependents(version.activity_id, version.department, self.today)
         ]
-        return super().page_context(form) | {"groups": groups, "has_files": modules.is_on("files")}
+        return super().page_context(form) | {"groups": groups, "has_files": features.is_on("files")}
 
 
 class TransferView(ServiceView):
@@ -114,7 +114,7 @@ class UndoTransferView(TransferView, RemaindersMixin, ActivityStepView):
         versions = presenting.visible_versions(self.user, self.object.activity)
         version = versions.exclude(valid_from=None).first() or versions[0]
         obstacle = services.undo_obstacle(self.object)
-        return {"version": version, "lines": reading.lines(version), "effects": obstacle and [Effect(obstacle)]}
+        return {"version": version, "lines": field_display.lines(version), "effects": obstacle and [Effect(obstacle)]}
 
     def get_scope(self) -> Scope:
         return Scope([self.object], near=list(self.object.activity.versions.exclude(valid_from=None)))

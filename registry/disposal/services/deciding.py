@@ -8,12 +8,12 @@ from django.db import transaction
 
 from nerima_core.common import write_lock
 from nerima_core.common.wareki import format_date
-from nerima_core.files import issued
+from nerima_core.files import issued_pdfs
 from nerima_core.history.bulk import save_all_as
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import paper_approvals, rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.paper_approvals import PaperApproval
 from registry.disposal import kinds
 from registry.disposal.models import Disposal, DisposalItem, DisposalStatus
@@ -92,7 +92,7 @@ def record_decision(
     on_paper: PaperApproval | None,
 ) -> Disposal:
     """Check the list against `expired`, its `run_out`, and close it to changes. Raises as `decide_disposal`."""
-    disposal = locked(disposal, actor, ACTION)
+    disposal = lock_and_authorize(disposal, actor, ACTION)
     items = list(disposal.items.due())
     if not items:
         raise DomainError("廃棄する文書がありません。")
@@ -113,5 +113,5 @@ def record_decision(
 def record_end(disposal: Disposal, *, on: date, actor: Actor) -> Disposal:
     """Issue the 廃棄の記録 of a locked list on which nothing is due any more."""
     disposal.store_as(actor, action=ACTION, status=DisposalStatus.DECIDED, decided_on=on)
-    issued.keep(CODE, disposal, actor=actor)
+    issued_pdfs.keep(CODE, disposal, actor=actor)
     return disposal

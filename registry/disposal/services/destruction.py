@@ -11,8 +11,8 @@ from nerima_core.files import purposes
 from nerima_core.files.models import StoredFile
 from nerima_core.files.services import discard
 from nerima_core.files.using import in_use
-from nerima_core.history.writing import Actor
-from nerima_core.printing.caching import CACHE as PRINTS
+from nerima_core.history.write_context import Actor
+from nerima_core.printing.pdf_cache import CACHE as PRINTS
 from registry.disposal import kinds
 from registry.disposal.models import DisposalItem, ItemStatus
 

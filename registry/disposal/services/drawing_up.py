@@ -7,10 +7,10 @@ from django.db import IntegrityError, transaction
 
 from nerima_core.common import fiscal_year
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import User
 from registry.disposal.kinds import Finished
 from registry.disposal.models import Disposal, DisposalItem, ItemStatus
@@ -45,7 +45,7 @@ def draw_up_disposal(*, due_on: date, on: date, actor: User) -> Disposal:
 @transaction.atomic
 def refresh_disposal(disposal: Disposal, *, on: date, actor: Actor) -> Disposal:
     """廃棄予定一覧の読み直し: what was filled in, ended or came into use since; what is kept longer stays so."""
-    disposal = locked(disposal, actor, "refresh_disposal")
+    disposal = lock_and_authorize(disposal, actor, "refresh_disposal")
     await_departments(disposal, _read(disposal, actor, "refresh_disposal", on), actor, on)
     return disposal
 
@@ -53,7 +53,7 @@ def refresh_disposal(disposal: Disposal, *, on: date, actor: Actor) -> Disposal:
 @transaction.atomic
 def move_disposal_due(disposal: Disposal, *, due_on: date, reason: str, on: date, actor: Actor) -> Disposal:
     """確認期限の変更. Raises DuePassed, ReasonRequired."""
-    disposal = locked(disposal, actor, "move_disposal_due")
+    disposal = lock_and_authorize(disposal, actor, "move_disposal_due")
     move_due(disposal, due_on, action="move_disposal_due", reason=reason, actor=actor, on=on)
     return disposal
 

@@ -5,7 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
 from registry.disposal.services.drawing_up import await_departments

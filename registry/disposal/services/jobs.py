@@ -6,9 +6,9 @@ from functools import partial
 from django.db import transaction
 from django.utils import timezone
 
-from nerima_core.common import failures, write_lock
+from nerima_core.common import error_isolation, write_lock
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.notices import jobs
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import UNFINISHED, Job
@@ -67,7 +67,7 @@ def _carry_out(disposal: Disposal, actor: Actor, progress: Progress) -> Disposal
     progress.step(*disposal.progress)
     deciding.prepare(disposal)
     left = list(disposal.items.due())
-    failures.each(write_lock.in_turns(left), partial(_dispose_of, actor=actor, progress=progress))
+    error_isolation.each(write_lock.in_turns(left), partial(_dispose_of, actor=actor, progress=progress))
     with transaction.atomic():
         disposal = Disposal.objects.select_for_update().get(pk=disposal.pk)
         if disposal.status == DisposalStatus.RUNNING:

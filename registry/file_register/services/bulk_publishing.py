@@ -12,7 +12,7 @@ from nerima_core.common import write_lock
 from nerima_core.common.wareki import format_date
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.file_register import duties
 from registry.file_register.kinds import PublicRegister

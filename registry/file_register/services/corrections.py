@@ -12,7 +12,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.models import Department
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.custom_fields.registers import CustomFieldRegister
@@ -27,7 +27,7 @@ from registry.file_register.services.published_copies import keep_published_word
 from registry.file_register.services.publishing import record_due
 from registry.filing.procedure import corrections, transitions, undo_effects
 from registry.filing.procedure.undo_effects import Effect, named
-from registry.filing.procedure.version_writes import row_rewriting, store
+from registry.filing.procedure.version_writes import row_rewriting, validate_and_save
 from registry.filing.states import UNDECIDED, ActivityStatus
 from registry.filing.timeline import TIMELINES, Plan
 
@@ -49,7 +49,7 @@ class Files(CustomFieldRegister):
     def enact(self, version: Any, **arguments: Any) -> Any:
         return steps.register_personal_file(version, **arguments)
 
-    def supersede(self, version: PersonalFileVersion, values: Mapping[str, object], write: Write) -> None:
+    def supersede(self, version: PersonalFileVersion, values: Mapping[str, object], write: WriteContext) -> None:
         super().supersede(version, values, write)
         inherit_counts(version.file_id, write)
 
@@ -66,15 +66,15 @@ class Files(CustomFieldRegister):
     def parts(self, version: Any) -> Any:
         return set(version.activities)
 
-    def set_parts(self, version: Any, parts: Any, write: Write) -> None:
+    def set_parts(self, version: Any, parts: Any, write: WriteContext) -> None:
         link_activities(version, parts, actor=write.actor, action=write.action, reason=write.reason)
 
     def abolition(self, last: Any) -> tuple[date | None, str]:
         return last.file.abolished_on, last.file.abolition_reason
 
-    def set_abolition(self, last: Any, on: date | None, reason: str, write: Write) -> None:
-        store(last, write, valid_to=on)
-        store(last.file, write, abolished_on=on, abolition_reason=reason)
+    def set_abolition(self, last: Any, on: date | None, reason: str, write: WriteContext) -> None:
+        validate_and_save(last, write, valid_to=on)
+        validate_and_save(last.file, write, abolished_on=on, abolition_reason=reason)
 
     def department_after(self, change: Any, base: Any) -> Department:
         """A successor that has filed it takes the file."""
@@ -93,31 +93,31 @@ class Files(CustomFieldRegister):
             lead = None if plan.is_end else plan.version.filed_with
             yield replace(plan, follows_end=bool(lead and lead.ends_on))
 
-    def call_off(self, plan: Plan, write: Write) -> None:
+    def call_off(self, plan: Plan, write: WriteContext) -> None:
         """A file that was to lose the activity keeps it."""
         if plan.is_end:
             super().call_off(plan, write)
         for one in [plan.version, *self.followers(plan.version)] if plan.follows_end else ():
             self.set_parts(one, {*one.activities, plan.version.filed_with.activity}, write)
 
-    def end_again(self, version: Any, day: date, write: Write) -> None:
+    def end_again(self, version: Any, day: date, write: WriteContext) -> None:
         if version.valid_from != day:
             super().end_again(version, day, write)
         for one in [version, *self.followers(version)] if version.valid_from == day else ():
             self.set_parts(one, {*one.activities} - {version.filed_with.activity}, write)
 
-    def unpublish(self, version: Any, write: Write) -> None:
+    def unpublish(self, version: Any, write: WriteContext) -> None:
         """That it was published is a fact, so the entry is struck out from today."""
         for entry in version.file.public_entries.filter(removed_on=None):
-            store(entry, write, removed_on=timezone.localdate())
+            validate_and_save(entry, write, removed_on=timezone.localdate())
 
-    def follow_correction(self, plan: Plan, write: Write) -> None:
+    def follow_correction(self, plan: Plan, write: WriteContext) -> None:
         if plan.is_end:
             self.follow_corrected_end(self.last(plan.version), plan.day, write)
         elif not self.versions(plan.version).filter(valid_from__lte=timezone.localdate()).exists():
             self.unpublish(plan.version, write)
 
-    def follow_corrected_end(self, last: PersonalFileVersion, ended: date, write: Write) -> PersonalFileVersion:
+    def follow_corrected_end(self, last: PersonalFileVersion, ended: date, write: WriteContext) -> PersonalFileVersion:
         move_revived(self.versions(last), last.activities, ended, write)
         follow_split(last, write)
         if (moved := self.last(last)) != last:
@@ -134,14 +134,16 @@ class Files(CustomFieldRegister):
     def before_new_start(self, version: Any, on: date) -> None:
         steps.refuse_before_activity(version, on)
 
-    def before_new_end(self, last: Any, on: date, write: Write) -> Any:
+    def before_new_end(self, last: Any, on: date, write: WriteContext) -> Any:
         """A file that was no longer held on the day of a transfer did not go with it."""
         while last.moved and on <= last.valid_from:
             forget_move(last, last.valid_from, write)
             before = last.replaces
-            store(last, write, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None, replaces=None)
+            validate_and_save(
+                last, write, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None, replaces=None
+            )
             for draft in last.replaced_by.exclude(status=ActivityStatus.WITHDRAWN):
-                store(draft, write, replaces=before)
+                validate_and_save(draft, write, replaces=before)
             last = self.last(last)
         return last
 
@@ -160,7 +162,7 @@ def correct_personal_file(
     activities: Iterable[Activity] | None = None,
 ) -> PersonalFileVersion:
     """個人情報ファイルの誤記の訂正; `activities` None leaves the links. An entry says it after its 修正."""
-    write, parts = Write(actor, FILES.correct, reason), None if activities is None else set(activities)
+    write, parts = WriteContext(actor, FILES.correct, reason), None if activities is None else set(activities)
     return follow_split(corrections.correct(FILES, version, write, values=values, lock=lock, parts=parts), write)
 
 
@@ -173,7 +175,7 @@ def register_effects() -> None:
     row_rewriting.connect(_before_rewrite, sender=PersonalFileVersion)
 
 
-def _before_rewrite(row: PersonalFileVersion, write: Write, **kwargs: Any) -> None:
+def _before_rewrite(row: PersonalFileVersion, write: WriteContext, **kwargs: Any) -> None:
     keep_published_words(row, write, COPIED)
 
 
@@ -202,7 +204,7 @@ def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
         text = (
             f"{entry.get_register_display()}からの消除（{format_date(entry.removed_on)}）を取り消し、再び公表します。"
         )
-        yield Effect(text, partial(store, entry, removed_on=None), [entry])
+        yield Effect(text, partial(validate_and_save, entry, removed_on=None), [entry])
 
 
 def _of_activity(version: ActivityVersion) -> Iterator[Effect]:

@@ -8,8 +8,8 @@ from django.db.models import F
 from django.utils import timezone
 
 from nerima_core.common import persons
-from nerima_core.history.writing import Actor, Write
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor, WriteContext
+from nerima_core.organization.locks import lock_and_authorize
 from registry.file_register.models import FileCount, PersonalFile, PersonalFileVersion
 
 COUNTED_AHEAD = "本日より後の日付です。調査した日を入力してください。"
@@ -22,7 +22,7 @@ def count_personal_file(file: PersonalFile, *, counted_on: date, text: str, acto
     Sent twice with the same figure (a double click) it gives the first one back. Raises NotPermitted, ValidationError
     for an unreadable text, a day ahead of today or a day that already has another figure.
     """
-    file = locked(file, actor, "count_personal_file")
+    file = lock_and_authorize(file, actor, "count_personal_file")
     _refuse_ahead(counted_on)
     found = _read(text)
     earlier = FileCount.objects.filter(file=file, counted_on=counted_on, text=found.text, note=note).first()
@@ -42,7 +42,7 @@ def correct_file_count(
 
     Raises ReasonRequired, and as count_personal_file.
     """
-    locked(count.file, actor, "correct_file_count")
+    lock_and_authorize(count.file, actor, "correct_file_count")
     _refuse_ahead(counted_on)
     count = FileCount.objects.get(pk=count.pk)
     if count.version is None or counted_on != count.version.valid_from:
@@ -61,7 +61,7 @@ def count_on(file: PersonalFile, day: date, text: str, actor: Actor) -> None:
         count_personal_file(file, counted_on=day, text=text, actor=actor)
 
 
-def hold_count(change: PersonalFileVersion, text: str, write: Write) -> None:
+def hold_count(change: PersonalFileVersion, text: str, write: WriteContext) -> None:
     """Store the count of a change, which the caller has locked and may write. It counts from the change's day."""
     count = FileCount.objects.filter(version=change).first() or FileCount(file=change.file, version=change)
     found = _read(text)
@@ -70,7 +70,7 @@ def hold_count(change: PersonalFileVersion, text: str, write: Write) -> None:
         count.store_as(write.actor, action=write.action, reason=write.reason, **values)
 
 
-def inherit_counts(file: int, write: Write) -> None:
+def inherit_counts(file: int, write: WriteContext) -> None:
     """A version that takes the place of a coming change keeps that change's count."""
     heirs = PersonalFileVersion.objects.filter(file=file, filed_count=None, supersedes__filed_count__isnull=False)
     for heir in heirs.exclude(valid_from=None).annotate(text=F("supersedes__filed_count__text")):

@@ -10,9 +10,9 @@ from django.db.models import Q
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.models import Activity, ActivityVersion
@@ -75,7 +75,7 @@ def edit_personal_file(
 
     Raises NotPermitted, ValidationError, StaleEdit when somebody saved in between.
     """
-    version = locked(version, actor, "edit_personal_file", ["file", "replaces"])
+    version = lock_and_authorize(version, actor, "edit_personal_file", ["file", "replaces"])
     version.check_lock(lock)
     if version.ends_on:
         raise DomainError(ASKS_FOR_END)
@@ -90,7 +90,7 @@ def edit_personal_file(
     custom_values.fill(version, values)
     version.full_clean()
     # A draft may have been published before its registration was undone.
-    keep_published_words(version, Write(actor, "edit_personal_file", ""), COPIED)
+    keep_published_words(version, WriteContext(actor, "edit_personal_file", ""), COPIED)
     version.save_as(actor, action="edit_personal_file")
     if activities is not None:
         link_activities(version, activities, actor=actor, action="edit_personal_file")
@@ -110,7 +110,7 @@ def _lead_among(activities: list[Activity], version: PersonalFileVersion) -> Act
 @transaction.atomic
 def link_file_activity(version: PersonalFileVersion, *, activity: Activity, actor: Actor) -> PersonalFileVersion:
     """個人情報ファイルと業務の関連付け: of a file that names none, and of its later versions. Raises DomainError."""
-    version = locked(version, actor, "link_file_activity")
+    version = lock_and_authorize(version, actor, "link_file_activity")
     if version.activities:
         raise DomainError("このファイルは、既に業務に関連付けられています。変更または誤記の訂正で改めてください。")
     if not activity.versions.nameable(timezone.localdate()).exclude(valid_from=None).exists():
@@ -119,10 +119,10 @@ def link_file_activity(version: PersonalFileVersion, *, activity: Activity, acto
     for one in later:
         if not one.activities:
             link_activities(one, [activity], actor=actor, action="link_file_activity")
-    return follow_split(version, Write(actor, "link_file_activity", ""))
+    return follow_split(version, WriteContext(actor, "link_file_activity", ""))
 
 
-def follow_split(version: PersonalFileVersion, write: Write) -> PersonalFileVersion:
+def follow_split(version: PersonalFileVersion, write: WriteContext) -> PersonalFileVersion:
     """A file that a split left to both halves goes to the one that now has all its businesses."""
     if version.department.valid_to is not None:
         for activity in version.activities:

@@ -7,8 +7,8 @@ from django.db import transaction
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 from registry.file_register.models import PublicEntry, PublishedState
 from registry.file_register.services.publishing import (
     UNCHANGED,
@@ -39,7 +39,7 @@ def correct_entry_days(
     was not struck out. `corrected_on` is the day of the last correction, None for an entry without one. Raises
     NotPermitted, ReasonRequired, DomainError, and ValidationError for days ahead, in disorder or of another entry.
     """
-    locked(entry.file, actor, ACTION)
+    lock_and_authorize(entry.file, actor, ACTION)
     entry = PublicEntry.objects.select_related("file").get(pk=entry.pk)
     for field, day in (("published_on", published_on), ("corrected_on", corrected_on), ("removed_on", removed_on)):
         refuse_ahead(field, day)

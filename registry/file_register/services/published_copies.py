@@ -6,15 +6,15 @@ The entry then points to a copy, so the file has the duty 修正 as after a chan
 from collections.abc import Sequence
 from typing import Any
 
-from nerima_core.history.writing import Write
+from nerima_core.history.write_context import WriteContext
 from registry.activities.custom_fields.values import public_values, with_internal_values
 from registry.file_register import sheets
 from registry.file_register.models import PersonalFileVersion, PublicEntry, PublishedState
-from registry.filing.procedure.version_writes import store
+from registry.filing.procedure.version_writes import validate_and_save
 from registry.filing.states import ActivityStatus
 
 
-def keep_published_words(row: PersonalFileVersion, write: Write, fields: Sequence[str]) -> None:
+def keep_published_words(row: PersonalFileVersion, write: WriteContext, fields: Sequence[str]) -> None:
     """Call before `row` is saved with other values of `fields`. Words that come back take their entry back."""
     states = PublishedState.objects.filter(entry__file=row.file_id).select_related("version")
     published = {state.version for state in states}
@@ -25,20 +25,20 @@ def keep_published_words(row: PersonalFileVersion, write: Write, fields: Sequenc
                 **{name: getattr(version, name) for name in fields}, file_id=row.file_id, replaces=version,
                 department_id=version.department_id, status=ActivityStatus.WITHDRAWN, is_published_copy=True,
             )  # fmt: skip
-            _point(version, store(copy, write, custom_values=with_internal_values(version, row)), write)
+            _point(version, validate_and_save(copy, write, custom_values=with_internal_values(version, row)), write)
         elif version.is_published_copy and version.replaces_id == row.pk:
             # An internal value was not published, so it follows the correction: its field may become public.
             custom_values = with_internal_values(version, row)
             if is_same:
                 _point(version, row, write)
             elif custom_values != version.custom_values:
-                store(version, write, custom_values=custom_values)
+                validate_and_save(version, write, custom_values=custom_values)
 
 
 def _words(version: PersonalFileVersion) -> tuple[Any, ...]:
     return sheets.values(version), sorted(version.withheld_parts), public_values(version)
 
 
-def _point(old: PersonalFileVersion, new: PersonalFileVersion, write: Write) -> None:
+def _point(old: PersonalFileVersion, new: PersonalFileVersion, write: WriteContext) -> None:
     for row in (*PublishedState.objects.filter(version=old), *PublicEntry.objects.filter(version=old)):
-        store(row, write, version=new)
+        validate_and_save(row, write, version=new)

@@ -16,9 +16,9 @@ from django.utils import timezone
 from nerima_core.common import municipality
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, ReasonRequired
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from registry.activities.custom_fields.values import public_values
 from registry.file_register import duties, sheets
 from registry.file_register.kinds import PublicRegister
@@ -40,7 +40,7 @@ def publish_file_entry(
     gives the first entry back. Raises NotPermitted, DomainError,
     ReasonRequired, ValidationError for a day ahead or while another entry is open.
     """
-    file = locked(file, actor, "publish_file_entry")
+    file = lock_and_authorize(file, actor, "publish_file_entry")
     refuse_ahead("on", on)
     version = in_force(file, on)
     again = PublicEntry.objects.filter(file=file, register=register, published_on=on, removed_on=None).first()
@@ -72,7 +72,7 @@ def correct_file_entry(file: PersonalFile, *, on: date, actor: Actor) -> PublicE
     Raises NotPermitted, DomainError,
     ValidationError for a day ahead or before the publication.
     """
-    file = locked(file, actor, "correct_file_entry")
+    file = lock_and_authorize(file, actor, "correct_file_entry")
     refuse_ahead("on", on)
     entry, version = _open_entry(file), in_force(file, on)
     if entry.version_id == version.pk:
@@ -94,7 +94,7 @@ def remove_file_entry(file: PersonalFile, *, on: date, reason: str, actor: Actor
 
     Raises NotPermitted, DomainError, ReasonRequired, ValidationError for a day ahead or before the publication.
     """
-    file = locked(file, actor, "remove_file_entry")
+    file = lock_and_authorize(file, actor, "remove_file_entry")
     refuse_ahead("on", on)
     entry = _open_entry(file)
     return entry.store_as(actor, action="remove_file_entry", reason=reason, removed_on=on)
@@ -119,8 +119,8 @@ def record_due(file: PersonalFile, *, actor: Actor) -> None:
 
 
 @contextmanager
-def entry_following(file: int, write: Write) -> Iterator[None]:
-    """The file's entry says from today what the block leaves in force (`registry.copies`).
+def entry_following(file: int, write: WriteContext) -> Iterator[None]:
+    """The file's entry says from today what the block leaves in force (`registry.entry_updates`).
 
     Not one that waits for the 修正 of another change, which the office has not seen here, or for its removal.
     """

@@ -1,4 +1,7 @@
-"""名称を改める: one file gets a successor and names that a person chooses. All others follow in `registry.copies`."""
+"""名称を改める: one file gets a successor and names that a person chooses.
+
+All others follow in `registry.entry_updates`.
+"""
 
 from datetime import date
 
@@ -6,8 +9,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
 from nerima_core.organization.municipality import organ_name
@@ -36,7 +39,7 @@ def rename_file_section(
     (令第21条第3項). Raises NotPermitted, DomainError (a change under way can carry the new name),
     ReasonRequired, ValidationError, also for the full name of another department.
     """
-    version = locked(version, actor, ACTION, ["file", "replaces"])
+    version = lock_and_authorize(version, actor, ACTION, ["file", "replaces"])
     refuse_unless_newest(version)
     if department not in successors(version, on):
         raise DomainError("その日に、このファイルの所管課を引き継いでいる組織ではありません。")

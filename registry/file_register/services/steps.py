@@ -12,10 +12,10 @@ from django.utils import timezone
 from nerima_core.common import regime
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Actor, Write
+from nerima_core.history.write_context import SYSTEM, Actor, WriteContext
 from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
-from nerima_core.organization.locks import lock_parents, locked
+from nerima_core.organization.locks import lock_and_authorize, lock_parents
 from nerima_core.organization.models.departments import heir_for
 from nerima_core.organization.municipality import organ_name
 from nerima_core.organization.paper_approvals import PaperApproval
@@ -24,7 +24,7 @@ from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.counting import hold_count, inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
 from registry.filing.procedure import transitions, version_writes
-from registry.filing.procedure.registers import notify_departments
+from registry.filing.procedure.register_interface import notify_departments
 from registry.filing.states import UNDECIDED, ActivityStatus
 from registry.filing.timeline import lasting
 
@@ -61,8 +61,8 @@ def register_personal_file(
     A request for 廃止 abolishes. Raises NotPermitted, DomainError while the business that it is filed with is
     undecided, ValidationError when it would start before that or before what it replaces.
     """
-    version = locked(version, actor, "register_personal_file", ["file", "replaces"])
-    its, write = transitions.register_of(version), Write(actor, "register_personal_file", reason)
+    version = lock_and_authorize(version, actor, "register_personal_file", ["file", "replaces"])
+    its, write = transitions.register_of(version), WriteContext(actor, "register_personal_file", reason)
     if (lead := transitions.lead_of(version)) != version:
         raise DomainError(f"業務「{lead.name}」が{lead.get_status_display()}です。業務と合わせて登録してください。")
     if version.replaces and (fault := its.day_fault(version, on, is_end=bool(version.ends_on))):
@@ -106,7 +106,7 @@ def revise_personal_file(
     The same person with the same reason again (a double click) gets the first draft back. Raises NotPermitted,
     DomainError.
     """
-    version = locked(version, actor, "revise_personal_file", ["file", "replaces"])
+    version = lock_and_authorize(version, actor, "revise_personal_file", ["file", "replaces"])
     _require_lasting(version)
     version = transitions.register_of(version).base(version, starts_on)
     under_way = version.file.versions.filter(status__in=UNDECIDED).first()
@@ -116,16 +116,18 @@ def revise_personal_file(
         return under_way
     if under_way:
         raise DomainError(_UNDER_WAY)
-    write = Write(actor, "revise_personal_file", reason)
+    write = WriteContext(actor, "revise_personal_file", reason)
     return _draft_after(version, write, version.activities, filed_with, starts_on=starts_on)
 
 
 @transaction.atomic
 def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: str, actor: Actor) -> PersonalFileVersion:
     """個人情報ファイルの廃止の申請: from `on`; handed on. Raises as `revise_personal_file`, and ValidationError."""
-    version = locked(version, actor, "request_file_abolition", ["file", "replaces"])
+    version = lock_and_authorize(version, actor, "request_file_abolition", ["file", "replaces"])
     refuse_unless_newest(version)
-    request = _draft_after(version, Write(actor, "request_file_abolition", reason), version.activities, ends_on=on)
+    request = _draft_after(
+        version, WriteContext(actor, "request_file_abolition", reason), version.activities, ends_on=on
+    )
     return transitions.hand_on(request, actor=actor)
 
 
@@ -141,7 +143,7 @@ def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
     The business is taken off their other files. Those of other departments become these departments' tasks.
     """
     write, files = (
-        Write(actor, "request_file_abolition", request.end_reason),
+        WriteContext(actor, "request_file_abolition", request.end_reason),
         files_to_follow(request.activity_id, actor),
     )
     for version in files:
@@ -160,7 +162,7 @@ def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
 
 def _draft_after(
     version: PersonalFileVersion,
-    write: Write,
+    write: WriteContext,
     activities: list[Activity],
     filed_with: ActivityVersion | None = None,
     ends_on: date | None = None,
@@ -176,7 +178,7 @@ def _draft_after(
         setattr(draft, name, getattr(version, name))
     if department != version.department:
         draft.organ_name, draft.section_name = organ_name(department), department.full_name
-    version_writes.store(draft, write)
+    version_writes.validate_and_save(draft, write)
     link_activities(draft, activities, actor=write.actor, action=write.action, reason=write.reason)
     return draft
 
@@ -190,7 +192,7 @@ def abolish_personal_file(
     Raises NotPermitted, DomainError, ReasonRequired, ValidationError for a day that is
     not after the version's start.
     """
-    version = locked(version, actor, "abolish_personal_file", ["file", "replaces"])
+    version = lock_and_authorize(version, actor, "abolish_personal_file", ["file", "replaces"])
     file = version.file
     refuse_unless_newest(version)
     version.store_as(actor, action="abolish_personal_file", reason=reason, valid_to=on)

@@ -11,7 +11,7 @@ from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services.drafting import COPIED, link_activities
 from registry.file_register.services.renaming import names_of
-from registry.filing.procedure.version_writes import store
+from registry.filing.procedure.version_writes import validate_and_save
 from registry.filing.states import ActivityStatus
 
 
@@ -42,7 +42,7 @@ def change_from(version: PersonalFileVersion, values: Mapping[str, object], tran
         transferring.change(version, **values)
         return
     kept = {name: getattr(version, name) for name in (*COPIED, "file", "valid_to", "registered_on", "source_note")}
-    moved = store(
+    moved = validate_and_save(
         PersonalFileVersion(**kept | values, status=ActivityStatus.REGISTERED, valid_from=on, moved=True), write
     )
     transferring.created(moved, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None)

@@ -11,13 +11,13 @@ from django.utils import timezone
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.history.call_offs import CALL_OFF_START
+from nerima_core.history.cancellations import CALL_OFF_START
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Role
 from nerima_core.organization.models.departments import heir_for
 from nerima_core.organization.paper_approvals import PaperApproval, note_of
@@ -30,9 +30,9 @@ from registry.filing.plan_changes.plan_references import (
     why_outdated,
 )
 from registry.filing.procedure import corrections
-from registry.filing.procedure.registers import Register
+from registry.filing.procedure.register_interface import Register
 from registry.filing.procedure.transitions import goes_to_head
-from registry.filing.procedure.version_writes import Status, store, with_paper_approval
+from registry.filing.procedure.version_writes import Status, validate_and_save, with_paper_approval
 from registry.filing.states import HANDED_ON
 from registry.filing.timeline import (
     LATE_ACTIONS,
@@ -114,7 +114,7 @@ def submit_plan_change(
     _, *others = together(plan, calls_off=on is None, is_duplicate=is_duplicate)
     plans = [plan, *(other for other in others if other.key in chosen)]
     _lock_entries(member.version for member in plans)
-    locked(plan.version, actor, SUBMIT)
+    lock_and_authorize(plan.version, actor, SUBMIT)
     if on is None and plan.follows_end:
         raise DomainError("業務の廃止に伴う変更です。業務の「変更する」から、廃止を取りやめてください。")
     if on == plan.day:
@@ -141,13 +141,15 @@ def submit_plan_change(
             raise DomainError(f"{waiting}の申請が手続中です。先に、その申請を取り下げてください。")
     change.due_on = max(today, min(plan.day - timedelta(days=1), on or plan.day))
     with transaction.atomic():  # on trial, so that nobody approves what cannot be accepted
-        _apply(change, plan.day, on, Write(actor, _action(change), reason))
+        _apply(change, plan.day, on, WriteContext(actor, _action(change), reason))
         transaction.set_rollback(True)
     to_head = goes_to_head(actor, has_records=any(one.timeline.names_last_day for one in plans))
     is_own = to_head and not rules.may(actor, "accept_plan_change")
     owned = timeline.base(plan.version, today) if plan.day <= today else plan.version
     change.department = heir_for(actor, timeline.department(owned), today)
-    store(change, Write(actor, SUBMIT, ""), status=Status.AWAITING_HEAD if is_own else Status.SUBMITTED)
+    validate_and_save(
+        change, WriteContext(actor, SUBMIT, ""), status=Status.AWAITING_HEAD if is_own else Status.SUBMITTED
+    )
     return approve_plan_change(change, actor=actor) if rules.may_on(actor, "approve_plan_change", change) else change
 
 
@@ -156,9 +158,11 @@ def approve_plan_change(
     change: AbstractPlanChange, *, actor: Actor, on_paper: PaperApproval | None = None
 ) -> AbstractPlanChange:
     """課長承認: on to the office. Raises PlanGone, PaperApprovalMissing."""
-    change = locked(change, actor, action := "approve_plan_change")
+    change = lock_and_authorize(change, actor, action := "approve_plan_change")
     require_unchanged(change)
-    return store(change, Write(actor, action, note_of(actor, action, change, on_paper)), status=Status.SUBMITTED)
+    return validate_and_save(
+        change, WriteContext(actor, action, note_of(actor, action, change, on_paper)), status=Status.SUBMITTED
+    )
 
 
 @transaction.atomic
@@ -167,27 +171,29 @@ def accept_plan_change(
 ) -> AbstractPlanChange:
     """受理: all its members or none. Raises PlanGone, DomainError, ValidationError, PaperApprovalMissing."""
     _lock_entries(map(version_for, change.members))
-    change = locked(change, actor, action := "accept_plan_change")
+    change = lock_and_authorize(change, actor, action := "accept_plan_change")
     require_unchanged(change)
     # It is stored first, because a transfer that its writes complete would otherwise let it lapse.
-    store(change, with_paper_approval(change, Write(actor, action, ""), on_paper), status=Status.REGISTERED)
-    _apply(change, change.day, change.on, Write(actor, _action(change), change.reason))
+    validate_and_save(
+        change, with_paper_approval(change, WriteContext(actor, action, ""), on_paper), status=Status.REGISTERED
+    )
+    _apply(change, change.day, change.on, WriteContext(actor, _action(change), change.reason))
     return change
 
 
 @transaction.atomic
 def withdraw_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
     """差戻し・取下げ: it ends without effect. It has nothing to edit, so it is asked for again."""
-    change = locked(change, actor, action := "withdraw_plan_change")
-    return store(change, Write(actor, action, reason), status=Status.WITHDRAWN, return_reason=reason)
+    change = lock_and_authorize(change, actor, action := "withdraw_plan_change")
+    return validate_and_save(change, WriteContext(actor, action, reason), status=Status.WITHDRAWN, return_reason=reason)
 
 
 @transaction.atomic
 def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
     """受理の取消し: its members have their day again, while that is still to come. Raises DomainError."""
     _lock_entries(map(version_for, change.members))
-    change = locked(change, actor, action := "undo_plan_change")
-    write = Write(actor, action, reason)
+    change = lock_and_authorize(change, actor, action := "undo_plan_change")
+    write = WriteContext(actor, action, reason)
     if min(change.day, change.on or change.day) <= timezone.localdate():
         raise DomainError(
             "予定の日を過ぎているため、取り消せません。誤りは、各登録の「変更する」から訂正してください。"
@@ -199,10 +205,10 @@ def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -
     for member in () if change.on else change.members:
         version = version_for(member)
         timeline_of(version).end_again(version, change.day, write)
-    return store(change, write, status=Status.WITHDRAWN, return_reason=reason)
+    return validate_and_save(change, write, status=Status.WITHDRAWN, return_reason=reason)
 
 
-def lapse_outdated(write: Write, **kwargs: object) -> None:
+def lapse_outdated(write: WriteContext, **kwargs: object) -> None:
     """End the requests that a transfer or a reorganization has overtaken, which the new owner could not even see."""
     for change in plan_changes().filter(status__in=HANDED_ON).order_by("pk"):
         _lapse_if_outdated(change, write.actor)
@@ -214,7 +220,7 @@ def _lapse_if_outdated(change: AbstractPlanChange, actor: Actor) -> bool:
         return False
     today = timezone.localdate()
     readers = set(holders([Role.OFFICE], today)) if change.status == Status.SUBMITTED else set()
-    store(change, Write(actor, LAPSE, reason), status=Status.WITHDRAWN, return_reason=reason)
+    validate_and_save(change, WriteContext(actor, LAPSE, reason), status=Status.WITHDRAWN, return_reason=reason)
     version = version_for(change.members[0])
     timeline = timeline_of(version)
     last = (timeline.line(version) or [version])[-1]
@@ -273,7 +279,7 @@ def _action(change: AbstractPlanChange) -> str:
     return CALL_OFF_START if change.is_final else CALL_OFF
 
 
-def _apply(change: AbstractPlanChange, day: date, on: date | None, write: Write) -> None:
+def _apply(change: AbstractPlanChange, day: date, on: date | None, write: WriteContext) -> None:
     plans = plans_of(change, day)
     loses_activity = any(plan.timeline.rank == 0 and plan.is_start and not plan.version.replaces_id for plan in plans)
     # Each write leaves a register that holds: what is put off first is what depends on the others, or follows them.
@@ -302,7 +308,7 @@ def _is_only_plan(plan: Plan) -> bool:
     return list(plan.timeline.plans(plan.timeline.versions(plan.version), date.min)) == [plan]
 
 
-def _strike_out(plan: Plan, write: Write) -> None:
+def _strike_out(plan: Plan, write: WriteContext) -> None:
     if isinstance(plan.timeline, Register):
         corrections.strike_out(plan.timeline, plan.version, write)
     else:

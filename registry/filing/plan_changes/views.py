@@ -12,15 +12,15 @@ from django.urls import path, reverse
 from django.views.decorators.http import require_safe
 
 from nerima_core.common.fields import PartialDateFormField
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.common.wareki import PartialDate, Precision, format_date
 from nerima_core.history.approvals import approval_lines
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
-from nerima_core.web.editing import ServiceFormView
-from nerima_core.web.forms import ECHO, StepForm, text_box
+from nerima_core.web.forms import ECHO, StepForm, textarea_field
 from nerima_core.web.menu import in_menu
 from nerima_core.web.paper_approvals import PaperApprovalMixin
+from nerima_core.web.service_views import ServiceFormView
 from registry.filing.plan_changes import plan_references, services
 from registry.filing.plan_changes.base_model import AbstractPlanChange, plan_changes
 from registry.filing.procedure.forms import ReasonForm, UndoForm, day_field
@@ -43,7 +43,7 @@ class PlanChangeForm(StepForm):
     chosen = forms.MultipleChoiceField(
         label="併せて変更するもの", required=False, widget=forms.CheckboxSelectMultiple({"class": "boxes-v"})
     )
-    reason = text_box("理由", 2)
+    reason = textarea_field("理由", 2)
 
     def __init__(
         self,
@@ -126,7 +126,7 @@ class SubmitView(ServiceFormView):
             return super().dispatch(request, *args, **kwargs)
         except plan_references.PlanGone:
             messages.warning(request, "この予定は、既に変わっています。現在の内容を確認してください。")
-            return go_to(request, self.entry_url)
+            return htmx_redirect(request, self.entry_url)
 
     def get_object(self) -> object:
         what = self.kwargs["what"]

@@ -8,7 +8,7 @@ from django.urls import reverse
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from registry.filing.procedure.registers import Register
+from registry.filing.procedure.register_interface import Register
 from registry.filing.procedure.version_writes import Status
 
 

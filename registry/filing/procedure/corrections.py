@@ -11,12 +11,12 @@ from django.db import transaction
 from nerima_core.common.wareki import format_date
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from registry.filing.procedure import undo_effects
-from registry.filing.procedure.registers import PARTS, Register
+from registry.filing.procedure.register_interface import PARTS, Register
 from registry.filing.procedure.transitions import register_of
 from registry.filing.procedure.undo_effects import Effect
-from registry.filing.procedure.version_writes import Status, empty_fields, give_way, store
+from registry.filing.procedure.version_writes import Status, empty_fields, give_way, validate_and_save
 from registry.filing.scheduled_notes import version_name
 from registry.filing.states import UNDECIDED
 from registry.filing.timeline import Version, is_same
@@ -27,7 +27,7 @@ _UNCHANGED = "登録されている内容と同じです。訂正する箇所を
 
 
 def correct(
-    register: Register, version: Any, write: Write, *, values: Mapping[str, Any], lock: int, parts: Any = None
+    register: Register, version: Any, write: WriteContext, *, values: Mapping[str, Any], lock: int, parts: Any = None
 ) -> Any:
     """誤記の訂正: the version itself says other words, as of its own day. `parts` None leaves these as they are.
 
@@ -69,11 +69,11 @@ def correct_day(version: Version, *, on: date, reason: str, actor: Actor, regist
     Without `registered_on`, a 登録年月日 that equalled the wrong day follows. Raises DomainError, ValidationError.
     """
     register = register_of(version)
-    write = Write(actor, register.correct_day, reason)
+    write = WriteContext(actor, register.correct_day, reason)
     version = register.locked(version, write)
     register.check_corrected_day(version, on)
     if version.moved:
-        raise undo_effects.BuiltUpon(_BY_MOVE)
+        raise undo_effects.UndoBlocked(_BY_MOVE)
     old = version.valid_from
     registered_on = registered_on or (on if version.registered_on == old else version.registered_on)
     if (on, registered_on) == (old, version.registered_on):
@@ -110,25 +110,25 @@ def registration_effects(register: Register, version: Any) -> list[Effect]:
 def undo_registration(version: Version, *, reason: str, actor: Actor) -> Version:
     """登録の取消し: the version is submitted again, to be registered, returned or withdrawn. Raises BuiltUpon."""
     register = register_of(version)
-    write = Write(actor, register.undo_registration, reason)
+    write = WriteContext(actor, register.undo_registration, reason)
     version = register.locked(version, write)
     undo_effects.apply(registration_effects(register, version), write)
     version.refresh_from_db()
     return version
 
 
-def call_off_registration(register: Register, version: Any, write: Write) -> None:
+def call_off_registration(register: Register, version: Any, write: WriteContext) -> None:
     """Withdraw a start or a change that does not take place. Raises BuiltUpon."""
     if version.replaces_id is None:
         register.unpublish(version, write)
         if version.supersedes_id:  # the wording that it replaced must not begin in its place
-            store(version, write, supersedes=None)
+            validate_and_save(version, write, supersedes=None)
     undo_effects.apply(registration_effects(register, version), write)
     version.refresh_from_db()
-    store(version, write, status=Status.WITHDRAWN)
+    validate_and_save(version, write, status=Status.WITHDRAWN)
 
 
-def strike_out(register: Register, version: Any, write: Write) -> None:
+def strike_out(register: Register, version: Any, write: WriteContext) -> None:
     """Withdraw a whole entry, with its changes and its abolition. Raises BuiltUpon."""
     last = register.last(version)
     if register.abolition(last)[0]:
@@ -146,11 +146,11 @@ def strike_out(register: Register, version: Any, write: Write) -> None:
 def correct_abolition(version: Version, *, on: date, abolition_reason: str, reason: str, actor: Actor) -> Version:
     """廃止の訂正: its day and its reason. Raises BuiltUpon, DomainError, ValidationError."""
     register = register_of(version)
-    write = Write(actor, register.correct_abolition, reason)
+    write = WriteContext(actor, register.correct_abolition, reason)
     last = register.last(register.locked(version, write))
     old, old_reason = register.abolition(last)
     if old is None:
-        raise undo_effects.BuiltUpon(_NOT_ABOLISHED)
+        raise undo_effects.UndoBlocked(_NOT_ABOLISHED)
     new_reason = abolition_reason.strip()
     if (on, new_reason) == (old, old_reason):
         raise DomainError(_UNCHANGED)
@@ -176,7 +176,7 @@ def abolition_effects(register: Register, version: Any, *, alone: bool = False) 
 def undo_abolition(version: Version, *, reason: str, actor: Actor, alone: bool = False) -> Version:
     """廃止の取消し: in force again without a gap. Answers the last version. Raises BuiltUpon."""
     register = register_of(version)
-    write = Write(actor, register.undo_abolition, reason)
+    write = WriteContext(actor, register.undo_abolition, reason)
     version = register.locked(version, write)
     on = register.abolition(register.last(version))[0] or date.max
     undo_effects.apply(abolition_effects(register, version, alone=alone), write)
@@ -185,13 +185,13 @@ def undo_abolition(version: Version, *, reason: str, actor: Actor, alone: bool =
     return register.follow_corrected_end(last, on, write)
 
 
-def drop_move(move: Any, write: Write) -> None:
+def drop_move(move: Any, write: WriteContext) -> None:
     """A version that changed only the 所管課 never was: the one before it lasts as long as it did."""
     move.refresh_from_db()
     give_way(move, move.replaces, write)
 
 
-def _unregister(register: Register, version: Any, moves: list[Any], copies: list[Any], write: Write) -> None:
+def _unregister(register: Register, version: Any, moves: list[Any], copies: list[Any], write: WriteContext) -> None:
     since = version.valid_from
     for move in moves:
         drop_move(move, write)
@@ -203,11 +203,11 @@ def _unregister(register: Register, version: Any, moves: list[Any], copies: list
     heir = version.replaces if version.pk in register.copies(version) else version.supersedes or version.replaces
     version.registered_on, version.is_migrated, version.supersedes = None, False, None
     if heir is None:
-        store(version, write, status=Status.SUBMITTED, valid_from=None, valid_to=None)
+        validate_and_save(version, write, status=Status.SUBMITTED, valid_from=None, valid_to=None)
         return
     give_way(version, heir, write, Status.SUBMITTED)
     if heir != version.replaces:
-        store(version, write, replaces=heir)
+        validate_and_save(version, write, replaces=heir)
     register.realign(version, since, write)
     register.hand_back(version, write)
 

@@ -11,11 +11,11 @@ from django.urls import reverse
 from nerima_core.common import municipality
 from nerima_core.common.views import AsOf
 from nerima_core.history.conflicts import Difference
-from nerima_core.history.stories import Story
+from nerima_core.history.record_history import RecordHistory
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from registry.filing.procedure import correction_links
-from registry.filing.procedure.registers import Register
+from registry.filing.procedure.register_interface import Register
 from registry.filing.scheduled_notes import scheduled_abolition, scheduled_changes
 from registry.filing.sheets.comment_base import Comment, CommentState
 from registry.filing.sheets.entry_sheet import EntrySheet
@@ -88,7 +88,7 @@ class EntryPage:
         self.shown = shown = asked or in_force or next(iter(coming[-1:] or registered), pending or first)
         self.marks = query.get("changes", "1" if asked else "") == "1"
         self.baseline = next((former for former in registered if self.marks and former.pk == shown.replaces_id), None)
-        self.entry = EntrySheet(shown, Story(registered).numbered)
+        self.entry = EntrySheet(shown, RecordHistory(registered).numbered)
         self.comments = _kept_comments(user, versions, shown)
         self.state = shown.state_on(day)
         self.is_withdrawn = shown.status == ActivityStatus.WITHDRAWN

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.validators import reason_text
-from nerima_core.web.forms import ECHO, StepForm, area
+from nerima_core.web.forms import ECHO, StepForm, textarea_widget
 from registry.filing.procedure.transitions import register_of
 
 
@@ -34,7 +34,7 @@ def answer_field(label: str, choices: list[tuple[str, str]], help_text: str = ""
 class ReasonForm(StepForm):
     """A step that needs a reason."""
 
-    reason = forms.CharField(label="理由", widget=area(4))
+    reason = forms.CharField(label="理由", widget=textarea_widget(4))
 
 
 class DatedForm(StepForm):
@@ -76,7 +76,7 @@ def add_start(form: Any, version: Any) -> None:
 
 def correction_reason() -> forms.CharField:
     """Why what was registered is corrected."""
-    return forms.CharField(label="訂正の理由", widget=area(2), validators=[reason_text])
+    return forms.CharField(label="訂正の理由", widget=textarea_widget(2), validators=[reason_text])
 
 
 class CorrectDayForm(StepForm):
@@ -98,14 +98,14 @@ class CorrectAbolitionForm(StepForm):
     """廃止の訂正."""
 
     on = day_field("正しい廃止の日（この日から廃止）", "例：R5.4.1。この日から効力を失います。")
-    abolition_reason = forms.CharField(label="廃止の理由", widget=area(2))
+    abolition_reason = forms.CharField(label="廃止の理由", widget=textarea_widget(2))
     reason = correction_reason()
 
 
 class UndoForm(StepForm):
     """取消し."""
 
-    reason = forms.CharField(label="取消しの理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="取消しの理由", widget=textarea_widget(3), validators=[reason_text])
 
 
 class UndoAbolitionForm(UndoForm):

@@ -11,7 +11,7 @@ from django.urls import NoReverseMatch, resolve, reverse
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.changes import UNREAD_FIELDS, trails_of
-from nerima_core.history.dependants import dependants
+from nerima_core.history.related_objects import dependants
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 
@@ -21,7 +21,7 @@ _GONE = ("is_struck", "is_removed")
 ROUTE_PREFIXES: dict[type[Model], object] = {}
 
 
-class Entry(Protocol):
+class HistoryRow(Protocol):
     """A history row."""
 
     action: str
@@ -56,7 +56,7 @@ class Remainder:
 
     title: str
     url: str
-    writes: dict[str, tuple[Entry, str, str]] = field(default_factory=dict)
+    writes: dict[str, tuple[HistoryRow, str, str]] = field(default_factory=dict)
     outcome: str = ""  # what stays, where the writes do not say it
 
 
@@ -68,7 +68,7 @@ def remainders(user: User, undo: str, scope: Scope) -> list[Remainder]:
         return []
     step = max(own, key=lambda one: one.history_date)
 
-    def is_later(before: Entry | None, after: Entry) -> bool:
+    def is_later(before: HistoryRow | None, after: HistoryRow) -> bool:
         is_step = after.request_id == step.request_id and (step.request_id or after.action in steps)
         if is_step or after.action in scope.takes_back:
             return False
@@ -122,14 +122,17 @@ def _visible(user: User, given: Iterable[Key]) -> dict[Key, Model]:
 
 
 def _lasting(
-    trail: Sequence[Entry], is_later: Callable[[Entry | None, Entry], bool], steps: Collection[str], restores: set[str]
-) -> Iterator[tuple[Entry, dict[str, str]]]:
+    trail: Sequence[HistoryRow],
+    is_later: Callable[[HistoryRow | None, HistoryRow], bool],
+    steps: Collection[str],
+    restores: set[str],
+) -> Iterator[tuple[HistoryRow, dict[str, str]]]:
     """The later writes whose changes still hold, each with the names and labels of these fields."""
     now = trail[-1] if trail else None
     is_gone = getattr(now, "status", "") == "withdrawn" or any(getattr(now, name, False) for name in _GONE)
     if now is None or (is_gone and is_later(None, trail[0])):
         return
-    last: dict[Field, tuple[object, Entry]] = {}  # the value before the first later write, and the last of them
+    last: dict[Field, tuple[object, HistoryRow]] = {}  # the value before the first later write, and the last of them
     for before, after in zip([None, *trail], trail, strict=False):
         for one in after.tracked_fields:
             if one.name in UNREAD_FIELDS or _value(before, one) == _value(after, one):
@@ -147,7 +150,7 @@ def _lasting(
             yield write, fields
 
 
-def _value(entry: Entry | None, column: Field) -> object:
+def _value(entry: HistoryRow | None, column: Field) -> object:
     value = getattr(entry, column.attname, None)
     return None if getattr(value, "is_blank", not value) else value
 

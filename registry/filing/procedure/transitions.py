@@ -12,15 +12,15 @@ from django.utils import timezone
 
 from nerima_core.common import municipality
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_parents
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import PaperApproval, note_of, works_alone
 from registry.filing.procedure.base_model import RegisterVersion
 from registry.filing.procedure.owner_check import require_same_owner
-from registry.filing.procedure.registers import Register
-from registry.filing.procedure.version_writes import Status, store
+from registry.filing.procedure.register_interface import Register
+from registry.filing.procedure.version_writes import Status, validate_and_save
 from registry.filing.sheets.comment_services import end_review, notify_of_comments
 from registry.filing.states import UNDECIDED
 from registry.filing.timeline import TIMELINES
@@ -80,7 +80,7 @@ def submit[Version: RegisterVersion](version: Version, *, actor: Actor, to: Stat
         if not part.ends_on and (labels := its.missing_labels(part)):
             whose = f"{its.noun}「{part.name}」の" if len(parts) > 1 else ""
             raise DomainError(f"提出するには、{whose}{'、'.join(labels)}の入力が必要です。")
-        store(part, Write(actor, its.submit, ""), status=to, return_reason="")
+        validate_and_save(part, WriteContext(actor, its.submit, ""), status=to, return_reason="")
     return version
 
 
@@ -106,13 +106,13 @@ def approve[Version: RegisterVersion](
     version, parts = _locked(version, actor, "approve")
     note = note_of(actor, action(version, "approve"), version, on_paper)
     for part in _open_to(actor, "approve", parts, version):
-        write = Write(actor, action(part, "approve"), note)
-        store(part, write, status=Status.SUBMITTED)
+        write = WriteContext(actor, action(part, "approve"), note)
+        validate_and_save(part, write, status=Status.SUBMITTED)
         _keep_comments(part, write)
     return version
 
 
-def _keep_comments(version: RegisterVersion, write: Write) -> None:
+def _keep_comments(version: RegisterVersion, write: WriteContext) -> None:
     part = cast(Any, version)  # each register's model declares these fields itself
     kept = end_review(part.comments.all(), write, is_returned=False)
     notify_of_comments(kept, part.department, f"{register_of(part).noun}「{part.name}」", page_of(part), write.actor)
@@ -124,7 +124,7 @@ def send_back[Version: RegisterVersion](version: Version, *, reason: str, actor:
     version, parts = _locked(version, actor, "send_back")
     for part in (one for one in parts if one.status != Status.DRAFT):
         part.status, part.return_reason = Status.DRAFT, reason
-        write = Write(actor, action(part, "send_back"), reason)
+        write = WriteContext(actor, action(part, "send_back"), reason)
         part.save_as(actor, action=write.action, reason=reason)
         end_review(part.comments.all(), write, is_returned=True)
     return version
@@ -140,7 +140,7 @@ def withdraw[Version: RegisterVersion](version: Version, *, reason: str, actor: 
     """取下げ: it ends without effect. Raises NotPermitted, ReasonRequired."""
     version, parts = _locked(version, actor, "withdraw")
     for part in withdrawn_with(version, parts):
-        store(part, Write(actor, action(part, "withdraw"), reason), status=Status.WITHDRAWN)
+        validate_and_save(part, WriteContext(actor, action(part, "withdraw"), reason), status=Status.WITHDRAWN)
     return version
 
 
@@ -156,7 +156,7 @@ def register[Version: RegisterVersion](
     register_of(parts[0]).enact(parts[0], on=on, actor=actor, **options)
     for part in parts:
         if part.status == Status.SUBMITTED:
-            _keep_comments(part, Write(actor, action(part, "register"), ""))
+            _keep_comments(part, WriteContext(actor, action(part, "register"), ""))
         if publish and part.status == Status.SUBMITTED and on <= timezone.localdate():
             register_of(part).publish(part, actor)
     version.refresh_from_db()

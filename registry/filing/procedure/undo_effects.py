@@ -8,10 +8,10 @@ from typing import Any
 from django.db.models import Model
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Write
+from nerima_core.history.write_context import WriteContext
 
 
-class BuiltUpon(DomainError):
+class UndoBlocked(DomainError):
     """取消し不可: something stands on the step. The message says what, and what to do first."""
 
 
@@ -20,7 +20,7 @@ class Effect:
     """One sentence for the user, and the write that it announces; without `apply` it is an obstacle."""
 
     text: str
-    apply: Callable[[Write], object] | None = None
+    apply: Callable[[WriteContext], object] | None = None
     rows: Sequence[Model] = ()  # those that it takes back, so that the page does not list them as remaining
 
     @property
@@ -44,10 +44,10 @@ def of(action: str, version: Any) -> list[Effect]:
     return [effect for source in _SOURCES[action] for effect in source(version)]
 
 
-def apply(effects: Sequence[Effect], write: Write) -> None:
+def apply(effects: Sequence[Effect], write: WriteContext) -> None:
     """All of them in their order. Raises BuiltUpon, before any write, where there is an obstacle."""
     if obstacles := [effect.text for effect in effects if effect.is_obstacle]:
-        raise BuiltUpon("".join(obstacles))
+        raise UndoBlocked("".join(obstacles))
     for effect in effects:
         if effect.apply is not None:
             effect.apply(write)

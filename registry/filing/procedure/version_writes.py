@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.versions import too_early
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import PaperApproval, require_approval, works_alone
 from registry.filing.states import UNNAMED, ActivityStatus
@@ -23,12 +23,12 @@ ASKS_FOR_END = "廃止の申請は編集できません。内容を変える場�
 row_rewriting = Signal()  # row, write; sent before a correction or a transfer saves other words onto a row
 
 
-def store[Row: TrackedModel](row: Row, write: Write, **values: Any) -> Row:
+def validate_and_save[Row: TrackedModel](row: Row, write: WriteContext, **values: Any) -> Row:
     """Set `values`, validate and save."""
     return row.store_as(write.actor, action=write.action, reason=write.reason, **values)
 
 
-def rewrite[Row: TrackedModel](row: Row, write: Write) -> Row:
+def rewrite[Row: TrackedModel](row: Row, write: WriteContext) -> Row:
     """Save a row whose words were changed in memory, though others may have read or published the stored ones."""
     row.full_clean()
     row_rewriting.send(type(row), row=row, write=write)
@@ -49,19 +49,19 @@ def ending_of(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:
     return {name: getattr(version, name) for name in blank}, blank
 
 
-def give_way(version: Any, heir: Any, write: Write, status: Status = Status.WITHDRAWN) -> None:
+def give_way(version: Any, heir: Any, write: WriteContext, status: Status = Status.WITHDRAWN) -> None:
     """`version` never was in force. The version before it lasts as long; any other `heir` takes its whole place."""
     place, blank = ending_of(version)
     if heir != version.replaces:
         place |= {"status": Status.REGISTERED, "valid_from": version.valid_from, "replaces": version.replaces}
     followers = list(version.replaced_by.exclude(status=Status.WITHDRAWN).exclude(pk=heir.pk))
-    store(version, write, status=status, valid_from=None, **blank)
-    store(heir, write, **place)
+    validate_and_save(version, write, status=status, valid_from=None, **blank)
+    validate_and_save(heir, write, **place)
     for follower in followers:
-        store(follower, write, replaces=heir)
+        validate_and_save(follower, write, replaces=heir)
 
 
-def ask_for_end(draft: Any, on: date | None, write: Write, *, since: date | None) -> None:
+def ask_for_end(draft: Any, on: date | None, write: WriteContext, *, since: date | None) -> None:
     """With a day, the unsaved `draft` asks for the 廃止 of what holds `since`. Raises ValidationError."""
     if on is None:
         return
@@ -70,12 +70,12 @@ def ask_for_end(draft: Any, on: date | None, write: Write, *, since: date | None
     draft.ends_on, draft.end_reason = on, write.reason.strip()
 
 
-def close_request[Row: TrackedModel](request: Row, write: Write, on_paper: PaperApproval | None) -> Row:
+def close_request[Row: TrackedModel](request: Row, write: WriteContext, on_paper: PaperApproval | None) -> Row:
     """A request for 廃止 is granted: it makes way for the abolition. Raises PaperApprovalMissing."""
-    return store(request, with_paper_approval(request, write, on_paper), status=Status.WITHDRAWN)
+    return validate_and_save(request, with_paper_approval(request, write, on_paper), status=Status.WITHDRAWN)
 
 
-def with_paper_approval(version: TrackedModel, write: Write, on_paper: PaperApproval | None) -> Write:
+def with_paper_approval(version: TrackedModel, write: WriteContext, on_paper: PaperApproval | None) -> WriteContext:
     """Nobody checks what the only officer has submitted, so they name its 決裁 on paper."""
     if isinstance(actor := write.actor, User) and works_alone(actor):
         submitters = version.history.filter(action__startswith="submit_").values_list("history_user_id", flat=True)

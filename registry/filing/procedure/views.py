@@ -11,7 +11,7 @@ from nerima_core.common.municipality import localize
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import works_alone
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 from registry.filing.procedure import corrections, transitions, withdrawals
 from registry.filing.procedure.forms import (
     CorrectAbolitionForm,
@@ -21,7 +21,7 @@ from registry.filing.procedure.forms import (
     UndoForm,
 )
 from registry.filing.procedure.later_writes import Scope, remainders
-from registry.filing.procedure.registers import Register
+from registry.filing.procedure.register_interface import Register
 from registry.filing.procedure.version_writes import Status
 from registry.filing.timeline import Version, timeline_of
 

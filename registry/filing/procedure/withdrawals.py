@@ -7,13 +7,13 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.common.municipality import localize
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from registry.filing.procedure import transitions
-from registry.filing.procedure.registers import Register
-from registry.filing.procedure.undo_effects import BuiltUpon
-from registry.filing.procedure.version_writes import Status, store
+from registry.filing.procedure.register_interface import Register
+from registry.filing.procedure.undo_effects import UndoBlocked
+from registry.filing.procedure.version_writes import Status, validate_and_save
 from registry.filing.states import UNDECIDED
 from registry.filing.timeline import Version, lasting
 
@@ -24,7 +24,7 @@ _ANEW = "必要な場合は、改めて起案してください。"
 def undo_withdrawal(version: Version, *, reason: str, actor: Actor) -> Version:
     """Where it stood, with all that was withdrawn with it, while the register is as they found it. Raises BuiltUpon."""
     register = transitions.register_of(version)
-    write = Write(actor, register.undo_withdrawal, reason)
+    write = WriteContext(actor, register.undo_withdrawal, reason)
     version = register.locked(version, write)
     lead = getattr(version, "filed_with", None)
     if lead is not None and lead.status == Status.WITHDRAWN:
@@ -44,16 +44,16 @@ def _withdrawn_with(lead: Any) -> list[Any]:
     return [lead, *(one for one in files if one.history.latest().history_date >= lead.history.latest().history_date)]
 
 
-def _revive(register: Register, version: Any, write: Write) -> None:
+def _revive(register: Register, version: Any, write: WriteContext) -> None:
     version = register.locked(version, write)
     last, *earlier = version.history.order_by("-history_id")
     if last.action != register.withdraw:
-        raise BuiltUpon(f"この版は、組織改正、移管または訂正に伴うもので、取り下げられたものではありません。{_ANEW}")
+        raise UndoBlocked(f"この版は、組織改正、移管または訂正に伴うもので、取り下げられたものではありません。{_ANEW}")
     status = earlier[0].status
     other_side = _other_side(register, version, status, last.history_user_id, write.actor)
     if obstacle := other_side or _overtaken(register, version):
-        raise BuiltUpon(obstacle)
-    store(version, write, status=status)
+        raise UndoBlocked(obstacle)
+    validate_and_save(version, write, status=status)
     register.notify(version, "の取下げが取り消されました。", write.actor)
 
 

@@ -5,7 +5,7 @@ from typing import Protocol, Self
 
 from django.db import models
 
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 
 SEE_COMMENTS = "様式の欄へのコメントのとおりです。"  # the reason of a 差戻し for which none was typed
 

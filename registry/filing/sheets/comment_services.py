@@ -5,10 +5,10 @@ from collections.abc import Iterable, Sequence
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Department
-from registry.filing.procedure.registers import notify_departments
+from registry.filing.procedure.register_interface import notify_departments
 from registry.filing.sheets.comment_base import Comment, CommentState
 
 
@@ -18,7 +18,7 @@ def write_comment(comment: Comment, *, text: str, actor: Actor, action: str, **a
         comment.store_as(actor, action=action, text=text, written_on=timezone.localdate(), **about)
 
 
-def end_review(comments: Iterable[Comment], write: Write, *, is_returned: bool) -> list[Comment]:
+def end_review(comments: Iterable[Comment], write: WriteContext, *, is_returned: bool) -> list[Comment]:
     """Tell the comments of this review, and return them. Only those of a returned filing await an answer."""
     state = CommentState.OPEN if is_returned else CommentState.KEPT
     fresh = [comment for comment in comments if comment.state == CommentState.UNDER_REVIEW and comment.text]

@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from nerima_core.history.stories import Chapter
+from nerima_core.history.record_history import Chapter
 from nerima_core.history.versions import VersionModel
-from nerima_core.web.sheet_margins import SheetCells, former_texts, read_sheet
+from nerima_core.web.sheet_cells import SheetCells, former_texts, read_sheet
 from registry.filing.sheets.lines import SheetLine
 
 BEFORE = "変更前"

@@ -2,7 +2,7 @@
 
 from django import forms
 
-from nerima_core.web.forms import StepForm, text_box
+from nerima_core.web.forms import StepForm, textarea_field
 
 
 class ReviewForm(StepForm):
@@ -11,13 +11,13 @@ class ReviewForm(StepForm):
     `comment` is on the cell that is open, and `saved_comment` is what was stored when the page was drawn.
     """
 
-    comment = text_box("コメント", rows=1, required=False)
-    saved_comment = text_box("保存済みのコメント", rows=1, required=False)
+    comment = textarea_field("コメント", rows=1, required=False)
+    saved_comment = textarea_field("保存済みのコメント", rows=1, required=False)
     saved_comment.widget = forms.HiddenInput({"form": "review"})
-    return_reason = text_box("差戻しの理由", rows=1, required=False)
+    return_reason = textarea_field("差戻しの理由", rows=1, required=False)
 
     optional_notes = {"return_reason": "コメントがある場合は任意"}
 
 
 class ReplyForm(StepForm):
-    reply = text_box("修正しない理由", rows=2)
+    reply = textarea_field("修正しない理由", rows=2)

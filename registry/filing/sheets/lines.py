@@ -5,7 +5,7 @@ from enum import StrEnum
 
 from django.forms import BoundField
 
-from nerima_core.web.sheet_margins import Cell
+from nerima_core.web.sheet_cells import Cell
 from registry.filing.sheets.comment_base import Comment, CommentState
 
 _SHORT = 30  # characters of an answer that fits beside the sheet

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from functools import cached_property
 
-from nerima_core.web.sheet_margins import SheetCells
+from nerima_core.web.sheet_cells import SheetCells
 from registry.filing.sheets.lines import Finding, InlineField, PlacedComment, SheetLine
 
 

@@ -10,10 +10,10 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.versions import VersionModel
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 from registry.filing.sheets.lines import PlacedComment
 from registry.filing.sheets.overwrite_check import OtherVersion
 
@@ -55,7 +55,7 @@ class CellView[Version: VersionModel](ServiceFormView):
         return True
 
     def respond_without_question(self) -> HttpResponse:
-        return go_to(self.request, self.get_back_url())
+        return htmx_redirect(self.request, self.get_back_url())
 
     def get_comments(self) -> Sequence[PlacedComment]:
         """Return the reviewers' comments on the cell."""
@@ -100,7 +100,7 @@ class ChangeView[Version: VersionModel](CellView[Version]):
 
     def respond_without_question(self) -> HttpResponse:
         if self.request.method == "POST":
-            return go_to(self.request, self.request.path)
+            return htmx_redirect(self.request, self.request.path)
         context = {"view": self, self.context_object_name: self.object, **self.sheet_context()}
         return render(self.request, self.sheet_template_name, context)
 

@@ -7,7 +7,7 @@ from django.forms import BaseForm
 
 from nerima_core.history.errors import DomainError
 from nerima_core.history.versions import VersionModel
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 from registry.filing.duplicates import near_duplicates
 from registry.filing.sheets.filing_page import Filing
 from registry.filing.sheets.legacy_buffers import UnsavedText

@@ -2,7 +2,7 @@
 
 from django.forms import BaseForm
 
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 from registry.filing.sheets.comment_base import Comment
 from registry.filing.sheets.forms import ReplyForm
 

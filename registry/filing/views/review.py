@@ -16,9 +16,9 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.http import urlencode
 
-from nerima_core.common.views import go_to
-from nerima_core.signin import row_buffers
-from nerima_core.signin.row_buffers import Kind
+from nerima_core.common.views import htmx_redirect
+from nerima_core.signin import form_buffers
+from nerima_core.signin.form_buffers import BufferKind
 from nerima_core.web import menu_counts, page_versions
 from nerima_core.web.routes import Route
 from registry.filing.sheets.comment_base import SEE_COMMENTS
@@ -80,7 +80,7 @@ class ReviewView(FilingView):
     @cached_property
     def kept(self) -> dict[str, Any]:
         """Return what was typed in this review. A filing that has had another state since is in a new one."""
-        for buffer in row_buffers.find(Kind.REVIEW, [self.user.pk], [self.step_url]):
+        for buffer in form_buffers.find(BufferKind.REVIEW, [self.user.pk], [self.step_url]):
             since = self.object.history.filter(history_date__gt=buffer.saved_at)
             if not since.exclude(status=self.object.status).exists():
                 return buffer.fields
@@ -152,12 +152,12 @@ class ReviewView(FilingView):
             typed["return_reason"] = reason
         self.kept = typed
         if typed:
-            row_buffers.keep(Kind.REVIEW, self.user.pk, self.step_url, typed, at=timezone.now())
+            form_buffers.keep(BufferKind.REVIEW, self.user.pk, self.step_url, typed, at=timezone.now())
         else:
             self._forget_typed()
 
     def _forget_typed(self) -> None:
-        row_buffers.forget(Kind.REVIEW, [self.user.pk], self.step_url)
+        form_buffers.forget(BufferKind.REVIEW, [self.user.pk], self.step_url)
 
     def _go_on(self, button: str) -> HttpResponse:
         review = self.review_form
@@ -174,11 +174,11 @@ class ReviewView(FilingView):
                 if button == "return":
                     self.send_back(reason or SEE_COMMENTS)
         if button != "return":
-            return go_to(self.request, self._next_place())
+            return htmx_redirect(self.request, self._next_place())
         self._forget_typed()
         menu_counts.settle(self.request)
         messages.success(self.request, self.returned_message)
-        return go_to(self.request, self.get_back_url())
+        return htmx_redirect(self.request, self.get_back_url())
 
     def _next_place(self) -> str:
         sent = self.request.POST

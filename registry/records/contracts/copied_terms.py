@@ -7,7 +7,7 @@ from typing import cast
 from nerima_core.common.wareki import format_date
 from registry.records.contracts.subcontract_consents import copied_consents
 from registry.records.models import OutsourcingVersion, RecordVersion, Renewal
-from registry.records.partners.changes import labels_of, shared_values
+from registry.records.partners.replacements import labels_of, shared_values
 
 
 def copied_term_remarks(record: RecordVersion) -> Iterator[str]:

@@ -10,14 +10,14 @@ from django.db.models import Exists, F, Model, OuterRef, Q, QuerySet
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
-from registry.activities.misfits.rules import Cause, Misfit, remedy
-from registry.activities.misfits.shapes import quoted
+from registry.activities.consistency.relation_types import quoted
+from registry.activities.consistency.rules import Cause, Inconsistency, remedy
+from registry.records.consistency_rules import RecordRule
 from registry.records.contracts.services.contracts import open_fields
-from registry.records.misfits import RecordRule
 from registry.records.models import OutsourcingVersion, Proposal, ProvisionVersion, Renewal
-from registry.records.partners.changes import labels_of
 from registry.records.partners.names import PartnerBook
 from registry.records.partners.periods import company_periods, period_with
+from registry.records.partners.replacements import labels_of
 from registry.records.register.facts import RECENT
 from registry.records.states import Status
 
@@ -56,7 +56,7 @@ class UnsignedContracts(RecordRule):
         is_promised = Q(~Exists(earlier), answers__terms__icontains="clauses")
         return running.filter(is_signed_anew | is_promised, valid_from__gt=day - RECENT, clauses_signed_on__start="")
 
-    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
+    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Inconsistency]:
         cause = Cause(self.code, "契約内容が未登録の外部委託")
         for row in rows:
             if row.partner_is_open:
@@ -64,7 +64,7 @@ class UnsignedContracts(RecordRule):
             labels = labels_of(open_fields(row, ["contract_number", "clauses_signed_on"]))
             words = f"「{row.partner_name}」との契約の{labels}が、登録されていません。"
             enter = remedy("契約内容を登録", "record_contract", row, self.kind)
-            yield Misfit(self, row, words, [row.valid_from], row.valid_from, [enter], cause=cause)
+            yield Inconsistency(self, row, words, [row.valid_from], row.valid_from, [enter], cause=cause)
 
 
 class MissingConsents(RecordRule):
@@ -85,13 +85,13 @@ class MissingConsents(RecordRule):
         running: QuerySet = OutsourcingVersion.objects.as_of(day).filter(valid_from__gt=day - RECENT)
         return running.filter(answers__subcontracting__icontains="with_consent").exclude(subcontracts=[])
 
-    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
+    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Inconsistency]:
         cause = Cause(self.code, "再委託の承諾日が未登録の外部委託")
         for row in rows:
             if names := sorted({line["name"] for line in row.subcontracts if not line["permitted_on"]}):
                 words = f"再委託には事前の承諾が必要ですが、{quoted(names)}の承諾日が登録されていません。"
                 enter = remedy("契約内容を登録", "record_contract", row, self.kind)
-                yield Misfit(self, row, words, names, row.valid_from, [enter], cause=cause)
+                yield Inconsistency(self, row, words, names, row.valid_from, [enter], cause=cause)
 
 
 class LaterContracts(RecordRule):
@@ -120,7 +120,7 @@ class LaterContracts(RecordRule):
     def _is_last(self) -> Q:
         return Q(~Exists(self.followers().filter(valid_from__isnull=False)))
 
-    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
+    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Inconsistency]:
         cause = Cause(self.code, "契約期間が委託期間と異なる外部委託")
         for row in rows:
             first_day = row.contract_from.start
@@ -136,7 +136,7 @@ class LaterContracts(RecordRule):
                 if not vars(row)["is_being_changed"]:
                     remedies = [remedy("変更の案件を作成", "revise_record", row, self.kind, query="?continuing=1")]
             if words:
-                yield Misfit(self, row, words, [first_day, last_day], row.valid_from, remedies, cause=cause)
+                yield Inconsistency(self, row, words, [first_day, last_day], row.valid_from, remedies, cause=cause)
 
 
 class LeftSubcontractors(RecordRule):
@@ -162,7 +162,7 @@ class LeftSubcontractors(RecordRule):
     def pages(self) -> Mapping[type[Model], str]:
         return {self.model: "pk", Proposal: "proposal"}
 
-    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
+    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Inconsistency]:
         contracts = {row.outsourcing_id for row in rows}
         versions = OutsourcingVersion.objects.filter(outsourcing__in=contracts, is_superseded=False)
         versions = versions.only("outsourcing", "valid_from", "valid_to", "subcontracts")
@@ -183,7 +183,7 @@ class LeftSubcontractors(RecordRule):
                     f"{quoted(left)}への再委託は{format_date(former.last_day)}に終了しています。"
                     f"情報の返還・廃棄について、委託先に{_HOW_TO_SETTLE}"
                 )
-                yield Misfit(self, row, words, left, row.valid_from, cause=cause)
+                yield Inconsistency(self, row, words, left, row.valid_from, cause=cause)
 
 
 class DemandedReturns(RecordRule):
@@ -205,7 +205,7 @@ class DemandedReturns(RecordRule):
         over = versions.filter(is_demanded, ~Exists(later), valid_to__gt=day - RECENT, valid_to__lte=day)
         return over.exclude(status=Status.MIGRATED)
 
-    def misfits(self, rows: Sequence[ProvisionVersion], day: date) -> Iterator[Misfit]:
+    def misfits(self, rows: Sequence[ProvisionVersion], day: date) -> Iterator[Inconsistency]:
         cause = Cause(self.code, "返還・廃棄が未確認の外部提供")
         for row in rows:
             # The day of a single answer does not say when its use ends.
@@ -215,4 +215,4 @@ class DemandedReturns(RecordRule):
                 f"「{row.partner_name}」への提供は{format_date(row.last_day)}に終了しています。"
                 f"提供先に求めた返還・廃棄について、{_HOW_TO_SETTLE}"
             )
-            yield Misfit(self, row, words, [row.valid_to], row.valid_to, cause=cause)
+            yield Inconsistency(self, row, words, [row.valid_to], row.valid_to, cause=cause)

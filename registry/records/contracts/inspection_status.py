@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from nerima_core.common import fiscal_year
 from nerima_core.organization.lineage import Lineage
-from nerima_core.web.figures import (
+from nerima_core.web.linked_counts import (
     DONE,
     NOT_APPLICABLE,
     OPEN,

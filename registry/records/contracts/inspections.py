@@ -21,7 +21,7 @@ from registry.activities.models import ActivityVersion
 from registry.records.models import OutsourcingVersion, SupervisionEntry
 from registry.records.models.record_versions import OWNER
 from registry.records.partners.periods import CompanyPeriod, company_periods, period_of_fact, period_on
-from registry.records.register.holders import holder_on
+from registry.records.register.responsible_departments import holder_on
 from registry.records.sheets.kinds import OUTSOURCING
 from registry.records.sheets.regimes import is_under_act
 

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from nerima_core.common.rows import date_in
+from nerima_core.common.row_fields import date_in
 from registry.records.models import OutsourcingVersion, Renewal
 
 

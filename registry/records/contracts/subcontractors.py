@@ -6,8 +6,8 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from registry.records.models import OutsourcingVersion, Partner
 from registry.records.partners.names import partner_key
-from registry.records.register.holders import with_holders
-from registry.records.register.present_names import names_of, with_predecessors
+from registry.records.register.current_names import names_of, with_predecessors
+from registry.records.register.responsible_departments import with_holders
 from registry.records.sheets.kinds import OUTSOURCING
 
 _COLUMNS = (

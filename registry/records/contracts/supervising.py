@@ -17,7 +17,7 @@ from registry.records.contracts.services.supervision import SUPERVISED, decided_
 from registry.records.models import SUPERVISION_KINDS, RecordVersion, SupervisionEntry
 from registry.records.models.supervision import REVIEW
 from registry.records.partners.periods import CompanyPeriod, company_periods, period_of_fact, period_with
-from registry.records.register.holders import holder_name
+from registry.records.register.responsible_departments import holder_name
 from registry.records.sheets.kinds import KINDS, OUTSOURCING, RecordKind, kind_of
 
 

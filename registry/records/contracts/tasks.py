@@ -12,9 +12,9 @@ from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import heir_for
 from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, register
-from nerima_core.web.tasks.arrivals import last_written
 from nerima_core.web.tasks.keys import case_key, case_key_of
 from nerima_core.web.tasks.sources import MONTH
+from nerima_core.web.tasks.start_dates import last_written
 from registry.records import models
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.inspections import Inspection, next_inspections

@@ -13,10 +13,11 @@ from django.utils import timezone
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.approvals import SIGNATURES, Line
-from nerima_core.history.facts import ChangedFact
-from nerima_core.organization import modules
+from nerima_core.history.fact_snapshots import ChangedFact
+from nerima_core.organization import features
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import with_predecessors
+from registry.records.linked_contracts.renewals import linkages_of
 from registry.records.models import (
     EndingAnswer,
     OutsourcingVersion,
@@ -29,7 +30,6 @@ from registry.records.models import (
 )
 from registry.records.models.record_versions import end_in_effect
 from registry.records.models.renewals import OPEN, BatchStatus, RenewalChoice, holding_lines, is_followed, is_held
-from registry.records.pairs.renewals import linkages_of
 from registry.records.register import facts
 from registry.records.register.services.revisions import NEW_TERM, set_start
 from registry.records.review.comparing import between
@@ -84,7 +84,7 @@ def is_requested() -> Q:
 
 def undecided(records: Iterable[OutsourcingVersion], day: date) -> set[int]:
     """Return the keys of those records whose renewal or end is still to be entered or decided."""
-    if not modules.is_on("renew_contracts"):
+    if not features.is_on("renew_contracts"):
         return set()
     keys = [contract.record.pk for contract in with_last_days(records, day)]
     return set((candidates(day) | pending(day)).filter(pk__in=keys).values_list("pk", flat=True))
@@ -171,7 +171,7 @@ def contracts_of(department: Department, day: date) -> list[Contract]:
 
 def awaiting_renewal(record: RecordVersion, day: date) -> Contract | None:
     """Return the contract of any version of an outsourcing, if its 年度更新 is due."""
-    if not (isinstance(record, OutsourcingVersion) and record.outsourcing_id and modules.is_on("renew_contracts")):
+    if not (isinstance(record, OutsourcingVersion) and record.outsourcing_id and features.is_on("renew_contracts")):
         return None
     return next(iter(due(candidates(day).filter(outsourcing=record.outsourcing_id), day)), None)
 

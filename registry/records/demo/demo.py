@@ -12,7 +12,7 @@ from typing import Any
 from django.db import transaction
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.organization.demo import SAMPLE, field_labels, load_organization, read_samples, read_ward, source_note
 from nerima_core.organization.models import Department, User, Ward
 from nerima_core.printing.layouts import seed_layouts

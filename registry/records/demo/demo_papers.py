@@ -9,7 +9,7 @@ from typing import Any
 from django.conf import settings
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import field_labels, source_note
 from nerima_core.printing.models import SheetLayout
 from registry.records.models import Paper, PaperSection, Proposal

@@ -11,11 +11,11 @@ from itertools import islice, product
 from typing import Any
 from zlib import crc32
 
-from nerima_core.common.fields import typed_date
+from nerima_core.common.fields import parse_date_input
 from nerima_core.common.wareki import PartialDate
 from nerima_core.exchange.lives import Life
 from nerima_core.history.bulk import create_all_as
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Assignment, Department, Role
 from registry.activities.demo import MARK, Sample
@@ -89,7 +89,7 @@ def _files(departments: Iterable[Department], item: Mapping[str, Any], on: date)
 
 def _starts(place: int, item: Mapping[str, Any]) -> PartialDate:
     """Most began in the first of the years, one of twenty in each later one."""
-    return typed_date(item["starts"][min(place % 20, len(item["starts"]) - 1)])
+    return parse_date_input(item["starts"][min(place % 20, len(item["starts"]) - 1)])
 
 
 def _outsourcing(work: str, business: Business, starts: PartialDate, item: Mapping[str, Any]) -> RecordVersion:
@@ -101,7 +101,7 @@ def _outsourcing(work: str, business: Business, starts: PartialDate, item: Mappi
         items=life.values["items"],
         protection=f"{MARK}受託情報の取扱いに関する特記事項による",
         period_from=starts,
-        period_to=typed_date(item["period_to"]),
+        period_to=parse_date_input(item["period_to"]),
     )
 
 
@@ -112,7 +112,7 @@ def _linkage(business: Business, starts: PartialDate, item: Mapping[str, Any]) -
         provided_items=life.values["items"],
         received_items="なし",
         linked_on=starts,
-        linked_until=typed_date(item["period_to"]),
+        linked_until=parse_date_input(item["period_to"]),
     )
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import read_notice
 from nerima_core.organization.demo import SAMPLE

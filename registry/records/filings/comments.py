@@ -8,7 +8,7 @@ from django.urls import reverse
 from registry.filing.sheets.comment_base import SEE_COMMENTS, CommentState
 from registry.filing.sheets.lines import PlacedComment
 from registry.records.filings.links import part_url, question_url
-from registry.records.filings.topics import CHANGE_DAY, CHOICE, column_of, day_field, query_for
+from registry.records.filings.question_groups import CHANGE_DAY, CHOICE, column_of, day_field, query_for
 from registry.records.interview.cells import all_questions
 from registry.records.models import Paper, Proposal, RecordVersion, ReviewComment
 from registry.records.review.commenting import places_of, reason_lines

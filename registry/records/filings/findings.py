@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from registry.filing.sheets.lines import Finding, FindingSpot, Level
-from registry.records.filings.topics import column_of
+from registry.records.filings.question_groups import column_of
 from registry.records.models import Paper, RecordVersion
 from registry.records.review.checks.places import CLAUSES_FIELD, notes, places
 from registry.records.review.checks.running import Checked, Checks

@@ -11,17 +11,17 @@ from django.utils.html import format_html
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.conflicts import Difference, conflicts
-from nerima_core.web.forms import day_box, text_box
-from nerima_core.web.sheet_margins import read_sheet
+from nerima_core.web.forms import date_field, textarea_field
+from nerima_core.web.sheet_cells import read_sheet
 from registry.filing.plan_changes.change_menu import plan_url
 from registry.filing.timeline import Plan
-from registry.records.filings.topics import ITEM_FIELDS, Topic, day_field
+from registry.records.filings.question_groups import ITEM_FIELDS, Topic, day_field
 from registry.records.interview.cells import question_of
 from registry.records.interview.forms import PROVIDER, PageArguments, PageForm
-from registry.records.interview.script import Question
+from registry.records.interview.question_definitions import Question
+from registry.records.linked_contracts.forms import PairQuestion
 from registry.records.models import LinkageVersion, RecordVersion
 from registry.records.models.parts import WithPeriod
-from registry.records.pairs.forms import PairQuestion
 from registry.records.proposals.late_filings import start_of
 from registry.records.register.services.revisions import UNTOUCHED
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
@@ -148,12 +148,12 @@ class ChangeForm(CellForm):
         if self.has_period:
             self._ask_day_in_period(day)
         else:
-            fields["starts_on"] = day_box("変更する日", initial=day, help_text=_FROM_THIS_DAY)
+            fields["starts_on"] = date_field("変更する日", initial=day, help_text=_FROM_THIS_DAY)
         if self.coming_start:
             link = format_html(_MOVE_LINK, plan_url(Plan(record, cast(date, record.valid_from))))
             for name in fields.keys() & _STARTS:
                 self.form[name].help_text = link
-        fields["reason"] = text_box("変更の理由", rows=2)
+        fields["reason"] = textarea_field("変更の理由", rows=2)
 
     def _ask_day_in_period(self, day: date | None) -> None:
         """A start that is still to come stays in its field."""

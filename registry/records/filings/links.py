@@ -13,7 +13,7 @@ def sheet_url(record: RecordVersion) -> str:
 
 
 def question_url(record: RecordVersion, **query: str) -> str:
-    """Return the page of the questions that `query` names (see `topics.find_topic`).
+    """Return the page of the questions that `query` names (see `question_groups.find_topic`).
 
     For an accepted record, that page starts a 変更.
     """

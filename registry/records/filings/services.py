@@ -6,18 +6,18 @@ from typing import Any, cast
 
 from django.db import transaction
 
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 from registry.filing.sheets.comment_base import CommentState
 from registry.filing.sheets.comment_services import store_reply
 from registry.filing.sheets.overwrite_check import version_to_change
 from registry.records.filings.comments import without_other_mends
-from registry.records.filings.topics import CHOICE, SENTENCE_FIELDS, column_of
+from registry.records.filings.question_groups import CHOICE, SENTENCE_FIELDS, column_of
 from registry.records.interview.cells import all_questions, cell_of
 from registry.records.interview.forms import PageArguments
 from registry.records.interview.services import answer_questions
+from registry.records.linked_contracts.changes import change_with, follow_days
 from registry.records.models import Proposal, RecordVersion, ReviewComment
-from registry.records.pairs.changes import change_with, follow_days
 from registry.records.proposals.services.drafting import CHANGE_SUFFIX
 from registry.records.proposals.services.locks import lock_proposal, lock_record, locked_record
 from registry.records.register.services.amending import revise_record
@@ -65,7 +65,7 @@ def _commented_values(comment: ReviewComment, waiting: Iterable[ReviewComment]) 
 @transaction.atomic
 def reply_to_comment(proposal: Proposal, *, comment: int, reply: str, actor: Actor) -> ReviewComment:
     """修正せずに回答. Raises DomainError for a comment that has another reply, or awaits none."""
-    proposal = locked(proposal, actor, "answer_comments")
+    proposal = lock_and_authorize(proposal, actor, "answer_comments")
     told = proposal.comments.filter(pk=comment).first()
     store_reply(told, reply=reply, actor=actor, action="answer_comments")
     return cast(ReviewComment, told)

@@ -6,13 +6,13 @@ from functools import cached_property
 from django.urls import reverse
 from django.utils.safestring import SafeString
 
-from nerima_core.web.sheet_margins import Cell, SheetCells, former_texts, read_sheet
+from nerima_core.web.sheet_cells import Cell, SheetCells, former_texts, read_sheet
 from registry.filing.sheets.entry_sheet import BEFORE, note_earlier
 from registry.filing.sheets.lines import InlineField, PlacedComment, Sentence, SheetLine
 from registry.filing.sheets.tabs import FilingSheet
 from registry.records.filings.forms import CellForm
 from registry.records.filings.links import part_url, question_url
-from registry.records.filings.topics import SENTENCE_FIELDS, cell_topic, find_topic, query_for
+from registry.records.filings.question_groups import SENTENCE_FIELDS, cell_topic, find_topic, query_for
 from registry.records.filings.unprinted import unprinted_lines
 from registry.records.interview.cells import all_questions, cell_of
 from registry.records.models import Paper, RecordVersion

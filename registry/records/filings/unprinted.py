@@ -7,9 +7,9 @@ from typing import cast
 from nerima_core.common.wareki import format_date
 from registry.filing.sheets.lines import SheetLine
 from registry.records.filings.links import question_url
-from registry.records.filings.topics import CHANGE_DAY, CHOICE, day_field
+from registry.records.filings.question_groups import CHANGE_DAY, CHOICE, day_field
 from registry.records.interview.cells import all_questions, cell_of, printing_cells, question_of
-from registry.records.interview.script import Question
+from registry.records.interview.question_definitions import Question
 from registry.records.interview.steps import applies, follows
 from registry.records.models import RecordVersion
 from registry.records.review.comparing import text_of

@@ -8,9 +8,9 @@ from typing import Any
 
 from django.db.models import TextChoices
 
-from nerima_core.common.plausibility.kinds import Kind
-from nerima_core.common.rows import Column, checked
-from nerima_core.common.tables.characters import same_text
+from nerima_core.common.plausibility.kinds import ValueKind
+from nerima_core.common.row_fields import Column, checked
+from nerima_core.common.tables.cp932 import same_text
 from nerima_core.common.text import name_key
 from nerima_core.common.values import Read, dates, names
 from nerima_core.common.wareki import BLANK, DateTextError, PartialDate
@@ -28,8 +28,8 @@ from nerima_core.exchange.cells import (
 )
 from nerima_core.exchange.departments import DepartmentName
 from nerima_core.exchange.drafts import Remark
-from registry.records.importing.businesses import Business, BusinessBook
-from registry.records.importing.services.migrating import bare_consultation_number
+from registry.records.importing.activity_lookup import ActivityReference, BusinessBook
+from registry.records.importing.services.legacy_import import bare_consultation_number
 from registry.records.models import Ground
 from registry.records.partners.names import partner_key
 from registry.records.register.hits import read_number
@@ -43,7 +43,7 @@ def _same_words(old: str | None, new: str, encoding: str) -> bool:
     return same_text(plain(old), new, encoding) or spelling_key(old) == spelling_key(new)
 
 
-class Words(Text):
+class NormalizedText(Text):
     """A text that is the same in another width or with other spaces and line breaks."""
 
     takes_parts = True
@@ -56,7 +56,7 @@ class Words(Text):
 class PartnerName(Name):
     """The name of a partner, which is the same with ㈱ for 株式会社. An address in its cell goes to `address`."""
 
-    kind = Kind.ORGANISATION
+    kind = ValueKind.ORGANISATION
 
     def __init__(self, name: str = "partner_name", address: str = "partner_address") -> None:
         super().__init__()
@@ -202,7 +202,7 @@ class _BusinessCell(Text):
     """A cell that names the business in `attribute`; `book` is set before the rows are read."""
 
     book: BusinessBook
-    is_said_once, kind = True, Kind.NAME
+    is_said_once, kind = True, ValueKind.NAME
 
     def __init__(self, attribute: str) -> None:
         super().__init__()
@@ -238,10 +238,10 @@ class BusinessName(_BusinessCell):
         super().__init__(attribute)
         self.department = department
 
-    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> Business | None:
+    def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> ActivityReference | None:
         """The business. UnknownValueError where none or several bear the name, or the number is another's."""
         text, standing = plain(value), draft.state.get(self.attribute)
-        numbered: Business | None = draft.values.get(self.attribute)
+        numbered: ActivityReference | None = draft.values.get(self.attribute)
         if not text:
             return numbered
         if standing and _same_words(standing.name, text, self.encoding) and numbered in (None, standing):
@@ -257,7 +257,7 @@ class BusinessName(_BusinessCell):
         """Every business, under a name that means no other."""
         return sorted(self.book.labels.values())
 
-    def _with_number(self, text: str, named: list[Business], numbered: Business) -> Business:
+    def _with_number(self, text: str, named: list[ActivityReference], numbered: ActivityReference) -> ActivityReference:
         for one in named:
             if one.key == numbered.key:
                 return one
@@ -268,7 +268,7 @@ class BusinessName(_BusinessCell):
             [label],
         )
 
-    def _one_of(self, text: str, named: list[Business], department: Any) -> Business:
+    def _one_of(self, text: str, named: list[ActivityReference], department: Any) -> ActivityReference:
         own = [one for one in named if department and self.book.has_run(department.pk, one)]
         if len(own or named) == 1:
             return (own or named)[0]

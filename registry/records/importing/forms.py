@@ -10,10 +10,10 @@ from django.utils import timezone
 from nerima_core.common.fields import PartialDateFormField
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.organization.models import Department
-from nerima_core.web.forms import ECHO, day_box
-from registry.records.importing.businesses import BusinessBook
-from registry.records.importing.identifying import content_fields
-from registry.records.importing.services import completing, migrating
+from nerima_core.web.forms import ECHO, date_field
+from registry.records.importing.activity_lookup import BusinessBook
+from registry.records.importing.record_keys import content_fields
+from registry.records.importing.services import completion, legacy_import
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.forms.records import RecordForm
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
@@ -49,7 +49,7 @@ class _PartialRecordForm(RecordForm):
 
     def clean_consultation_number(self) -> str:
         """The figure alone."""
-        return migrating.bare_consultation_number(self.cleaned_data["consultation_number"])
+        return legacy_import.bare_consultation_number(self.cleaned_data["consultation_number"])
 
     def values(self) -> dict[str, Any]:
         """The service's `values`; a chosen 類型 as the figures that the sheet prints."""
@@ -81,13 +81,13 @@ class MigrateRecordForm(_PartialRecordForm):
         if kind is OUT_OF_PURPOSE:
             self.fields["providing_business"] = self._business_field("目的外利用させる業務")
         if kind is OUTSOURCING:
-            self.fields["last_inspected_on"] = day_box(
+            self.fields["last_inspected_on"] = date_field(
                 "前回の実地検査日", required=False, help_text="空欄の場合は、次回の実地検査の期限を本日から数えます。"
             )
-        content, other = content_fields(kind), migrating.other_side_field(kind)
+        content, other = content_fields(kind), legacy_import.other_side_field(kind)
         self.needed = frozenset([other] if kind is OUTSOURCING else [other, *content])
         self.optional_notes = self.optional_notes | dict.fromkeys(content, "件名、委託内容、委託理由のいずれかは必須")
-        first = ["business", "department", other, *content, "start", "end", "registered_on", *completing.COUNCIL_FIELDS]
+        first = ["business", "department", other, *content, "start", "end", "registered_on", *completion.COUNCIL_FIELDS]
         self.keep_only([*first, *(name for name in self.fields if name not in _REPLACED)])
 
     def _business_field(self, label: str) -> forms.TypedChoiceField:
@@ -110,10 +110,10 @@ class CompleteRecordForm(_PartialRecordForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        missing = completing.missing_fields(self.instance)
+        missing = completion.missing_fields(self.instance)
         self.needed = frozenset()
         self.optional_notes = self.optional_notes | dict.fromkeys(missing, "要記入")
-        asked = ["criterion" if name == "criterion_type" else name for name in completing.open_fields(self.instance)]
+        asked = ["criterion" if name == "criterion_type" else name for name in completion.open_fields(self.instance)]
         self.keep_only(["lock", *missing, *asked])
 
 

@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 from tablib import Dataset
 
 from nerima_core.common.values.names import read_party
-from nerima_core.exchange import doubts
+from nerima_core.exchange import plausibility_questions
 from nerima_core.exchange.applying import ACTION
 from nerima_core.exchange.cells import plain
 from nerima_core.exchange.columns import Column
@@ -19,7 +19,7 @@ from nerima_core.exchange.drafts import Draft, Fault, Remark
 from nerima_core.exchange.lives import Faults
 from nerima_core.exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from nerima_core.exchange.versioned import ID, id_text, is_number
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.records.contracts.services import partners
 from registry.records.importing.cells import PartnerAddress, PartnerName
 from registry.records.importing.record_resource import ANOTHER_ENTRY
@@ -114,9 +114,11 @@ class PartnerResource(RegisterResource):
         draft.remarks = [Remark("名称", f"「{name}」は、{first.line}行目と同じ相手方として扱います。")]
         draft.standing, draft.state, draft.values = first.standing or first, first.state | first.values, {}
 
-    def twins_asked(self) -> doubts.Asked:
+    def twins_asked(self) -> plausibility_questions.Asked:
         """Also where only the legal form differs."""
-        return doubts.of_twins(self.drafts, self.fields["name"], self.book.names(), key=partner_key, bare=bare_name)
+        return plausibility_questions.of_twins(
+            self.drafts, self.fields["name"], self.book.names(), key=partner_key, bare=bare_name
+        )
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """Its name."""

@@ -10,7 +10,7 @@ from django.db.models import Exists, OuterRef, QuerySet
 from tablib import Dataset
 
 from nerima_core.common.wareki import format_date
-from nerima_core.exchange import doubts
+from nerima_core.exchange import plausibility_questions
 from nerima_core.exchange.applying import ACTION as IMPORT
 from nerima_core.exchange.cells import plain
 from nerima_core.exchange.drafts import Draft, Fault, Remark
@@ -18,15 +18,15 @@ from nerima_core.exchange.lives import Faults
 from nerima_core.exchange.questions import Question
 from nerima_core.exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from nerima_core.exchange.versioned import ID, id_text, is_number
-from nerima_core.history.writing import Actor
-from registry.records.importing.businesses import BusinessBook
+from nerima_core.history.write_context import Actor
+from registry.records.importing.activity_lookup import BusinessBook
 from registry.records.importing.cells import BusinessName, BusinessNumber, Date, RecordDepartment, start_in
-from registry.records.importing.identifying import RecordIndex, content_fields, content_keys, paper_period, sides
-from registry.records.importing.services import completing, migrating
+from registry.records.importing.record_keys import RecordIndex, content_fields, content_keys, paper_period, sides
+from registry.records.importing.services import completion, legacy_import
 from registry.records.models import OutsourcingVersion, RecordVersion
-from registry.records.partners.changes import is_known_name, shared_values
 from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.names import PartnerBook, bare_name, is_similar_name, names_one_body, partner_key
+from registry.records.partners.replacements import is_known_name, shared_values
 from registry.records.sheets.kinds import RecordKind
 from registry.records.sheets.kinds.base import is_empty
 from registry.records.states import Status
@@ -87,7 +87,7 @@ class RecordResource(RegisterResource):
     def state_of(self, record: Any) -> dict[str, Any]:
         """attribute → value of one version."""
         departments = self.fields["department"].widget.book.rows
-        state = migrating.values_of(record) | {
+        state = legacy_import.values_of(record) | {
             "id": self._identity_of(record),
             "department": departments[record.proposal.department_id],
             "providing_department": departments.get(getattr(record, "providing_department_id", None)),
@@ -144,7 +144,7 @@ class RecordResource(RegisterResource):
                 self.stored_sides.add(sides(record, self.partners))
         following = model.objects.filter(replaces__isnull=False).exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
         self.followed = set(following.values_list("replaces", flat=True))
-        on_pages = model.history.filter(status=Status.MIGRATED, action__in=[completing.ACTION, "correct_record"])
+        on_pages = model.history.filter(status=Status.MIGRATED, action__in=[completion.ACTION, "correct_record"])
         self.edited = set(on_pages.values_list("id", flat=True))
 
     def find(self, draft: Draft, row: Any) -> Faults:
@@ -261,7 +261,7 @@ class RecordResource(RegisterResource):
     def _settle_new(self, draft: Draft) -> None:
         record = draft.life
         if department := draft.values.get("providing_department"):
-            migrating.assign(record, {"providing_department": department})
+            legacy_import.assign(record, {"providing_department": department})
         if record.valid_from is not None:
             draft.values["registered_on"] = record.proposal.form_date
         if (first := self.new_rows.find(record)) is not None:
@@ -272,7 +272,7 @@ class RecordResource(RegisterResource):
     def _build(self, draft: Draft) -> Any:
         """The row as an unsaved record. Its token follows from the row, and so outlasts corrections of the record."""
         values = {name: value for name, value in draft.values.items() if name not in {"id", *_NUMBERS.values()}}
-        record = migrating.build(self.kind, values, token=_TOKENS, today=self.today)
+        record = legacy_import.build(self.kind, values, token=_TOKENS, today=self.today)
         said = [self.kind.code, *sides(record, self.partners), record.proposal.department_id]
         said += [paper_period(record)[0].start, *content_keys(record).items()]
         token = uuid.uuid5(_TOKENS, repr(said))
@@ -281,7 +281,7 @@ class RecordResource(RegisterResource):
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """The business and the other side, as the file or else the register has them."""
-        names = ("business", migrating.other_side_field(self.kind))
+        names = ("business", legacy_import.other_side_field(self.kind))
         parts = (plain(row.get(self._label(name))) or str(draft.target(name) or "") for name in names)
         return "　".join(" ".join(part.split())[:100] for part in parts if part)
 
@@ -294,7 +294,7 @@ class RecordResource(RegisterResource):
             if faults := self._settle_company(draft, corrected):
                 return faults
             draft.life = corrected
-        faults = migrating.faults_of(draft.life, self.today)
+        faults = legacy_import.faults_of(draft.life, self.today)
         if not faults:
             draft.remarks += self._remarks(draft)
         found: Faults = {}
@@ -305,7 +305,7 @@ class RecordResource(RegisterResource):
     def _corrected(self, draft: Draft) -> Any:
         record = copy(draft.standing)
         record.proposal = copy(record.proposal)
-        migrating.assign(record, {name: draft.values[name] for name in self._changed(draft)})
+        legacy_import.assign(record, {name: draft.values[name] for name in self._changed(draft)})
         return record
 
     def _refusals(self, draft: Draft) -> Faults:
@@ -338,7 +338,7 @@ class RecordResource(RegisterResource):
         """
         changed = set(self._changed(draft))
         content = [name for name in content_fields(self.kind) if name in changed and draft.state[name].strip()]
-        differing = len(changed & {"business", migrating.other_side_field(self.kind), "start"}) + bool(content)
+        differing = len(changed & {"business", legacy_import.other_side_field(self.kind), "start"}) + bool(content)
         same = self.stored.find(self._corrected(draft)) if differing else None
         return differing > 1 or (same is not None and self._identity_of(same) != draft.state["id"])
 
@@ -352,12 +352,14 @@ class RecordResource(RegisterResource):
                 )
                 draft.faults.append(Fault("", "", message))
 
-    def twins_asked(self) -> doubts.Asked:
+    def twins_asked(self) -> plausibility_questions.Asked:
         """New partners, but for those that are yet to be chosen."""
         if "partner_name" in self.fields:
             drafts = [draft for draft in self.drafts if draft.life is not None and not draft.life.partner_is_open]
             column, known = self.fields["partner_name"], self.partners.names()
-            yield from doubts.of_twins(drafts, column, known, key=partner_key, bare=bare_name, is_list=False)
+            yield from plausibility_questions.of_twins(
+                drafts, column, known, key=partner_key, bare=bare_name, is_list=False
+            )
 
     def _remarks(self, draft: Draft) -> list[Remark]:
         """What the office should know of a row that can be written."""
@@ -400,7 +402,7 @@ class RecordResource(RegisterResource):
         """With what a new record leaves for its department."""
         if not draft.is_new:
             return "訂正"
-        missing = "、".join(self._label(name) for name in completing.missing_fields(draft.life))
+        missing = "、".join(self._label(name) for name in completion.missing_fields(draft.life))
         return f"新規（移行）。未記入の項目：{missing}" if missing else "新規（移行）"
 
     def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
@@ -408,6 +410,6 @@ class RecordResource(RegisterResource):
         done = 0
         for batch in batched(drafts, _BATCH):
             records = [draft.life for draft in batch]
-            migrating.save_records(records, self.partners, actor=actor, action=IMPORT, reason=reason)
+            legacy_import.save_records(records, self.partners, actor=actor, action=IMPORT, reason=reason)
             done += len(batch)
             step(done, len(drafts))

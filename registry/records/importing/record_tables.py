@@ -6,7 +6,7 @@ from typing import Any
 from django.db.models import TextField
 
 from nerima_core.common.fields import PartialDateField
-from nerima_core.common.rows import RowsField
+from nerima_core.common.row_fields import RowsField
 from nerima_core.exchange.cells import Answer, Choice, Choices, Day, Name, Text
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.departments import HEADINGS
@@ -35,7 +35,7 @@ def field_column(model: Any, name: str, label: str = "", *also: str, required: b
     elif field.choices:
         widget = Choice(dict(field.choices))
     else:
-        widget = cells.Words() if isinstance(field, TextField) else Name()
+        widget = cells.NormalizedText() if isinstance(field, TextField) else Name()
     others = (own, *also) if label and label != own else also
     return Column(name, label or own, widget, required=required, note=note, also=others)
 

@@ -5,7 +5,7 @@ from django.urls import reverse_lazy
 
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Priority, register
-from registry.records.importing.services.completing import incomplete_proposals
+from registry.records.importing.services.completion import incomplete_proposals
 from registry.records.models import Proposal
 from registry.records.proposals.tasks import Proposals
 from registry.records.states import Status

@@ -12,12 +12,12 @@ from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization.department_names import full_name_of
 from nerima_core.organization.models import Department
-from nerima_core.web.columns import Column, Kind
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.columns import Column, ColumnKind
 from nerima_core.web.filters import LinkFilter, SearchFilter
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ServiceFormView
 from registry.records.importing.forms import CompleteRecordForm, MigrateRecordForm, form_for
-from registry.records.importing.services import completing, migrating
+from registry.records.importing.services import completion, legacy_import
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.proposals import PROPOSAL_OWNER
 from registry.records.proposals.views.base import RecordFormView
@@ -27,7 +27,7 @@ _BATCH = 500
 
 
 class MigrateRecordView(ServiceFormView):
-    service = migrating.migrate_record
+    service = legacy_import.migrate_record
     creates = True
     explanation = (
         "これまでの台帳にある記録票を、承認の手続を経ずに当時の日付で登録します。"
@@ -55,7 +55,7 @@ class MigrateRecordView(ServiceFormView):
 
 
 class CompleteRecordView(RecordFormView):
-    service = completing.complete_record
+    service = completion.complete_record
     heading = "移行した記録票の追加入力"
     explanation = (
         "移行の際に空欄だった項目です。分かる項目から保存できます。"
@@ -91,9 +91,9 @@ class IncompleteRecordListView(ListView):
     ordering = ["department__name", "pk"]
     columns = [
         Column("件名", "proposal.title", link=_completion_url, expression="title"),
-        Column("種類", lambda record: kind_of(record).short, "nowrap", kind=Kind.TEXT),
-        Column("所管課", "owner.full_name", expression=full_name_of(PROPOSAL_OWNER), kind=Kind.CHOICE),
-        Column("未記入の項目", lambda record: "、".join(completing.missing_labels(record)), kind=Kind.TEXT),
+        Column("種類", lambda record: kind_of(record).short, "nowrap", kind=ColumnKind.TEXT),
+        Column("所管課", "owner.full_name", expression=full_name_of(PROPOSAL_OWNER), kind=ColumnKind.CHOICE),
+        Column("未記入の項目", lambda record: "、".join(completion.missing_labels(record)), kind=ColumnKind.TEXT),
     ]
     filters = [
         SearchFilter(label="件名で検索", fields=("title",)),
@@ -101,14 +101,14 @@ class IncompleteRecordListView(ListView):
     ]
 
     def get_queryset(self) -> QuerySet:
-        return completing.incomplete_proposals(self.user, self.today).select_related("department__parent")
+        return completion.incomplete_proposals(self.user, self.today).select_related("department__parent")
 
     def filter_department(self, rows: QuerySet, department: Department) -> QuerySet:
         return rows.filter(Proposal.owned_by([department.pk]))
 
     def present(self, rows: Iterable[Any]) -> Iterator[RecordVersion]:
         for proposals in batched(rows, _BATCH):
-            yield from completing.records_by_proposal(list(proposals))
+            yield from completion.records_by_proposal(list(proposals))
 
     def get_empty(self) -> dict[str, str]:
         return {"title": "未記入の項目がある記録票はありません"}

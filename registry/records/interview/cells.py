@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from registry.records.interview.script import Question, questions, questions_of
+from registry.records.interview.question_definitions import Question, questions, questions_of
 from registry.records.interview.steps import applies
 from registry.records.models import RecordVersion
 from registry.records.sheets.kinds import kind_of

@@ -10,12 +10,12 @@ from django.http import QueryDict
 from django.utils import timezone
 
 from nerima_core.web.interview import CHIPS, Block
-from registry.activities.kind_proposals import proposal_note
+from registry.activities.kind_suggestions import proposal_note
 from registry.activities.models import ActivityVersion
-from registry.records.interview import script, stored
-from registry.records.interview.causes import cause_of_question
+from registry.records.interview import question_definitions, stored_answers
 from registry.records.interview.linked_contracts import linkages_beside
-from registry.records.interview.script import Question
+from registry.records.interview.question_definitions import Question
+from registry.records.interview.question_reasons import cause_of_question
 from registry.records.interview.shared_answers import received_items_note, shared_line, shared_sheets
 from registry.records.interview.steps import followers
 from registry.records.models import LinkageVersion, RecordVersion
@@ -27,13 +27,13 @@ from registry.records.planning.forms import ActivityField
 from registry.records.planning.services.planning import provider_values
 from registry.records.review.services.completeness import missing_fields
 from registry.records.sheets import activity_values, data_categories
-from registry.records.sheets.carrying import carried_values, earlier_of_another_kind
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.fields import SheetField
 from registry.records.sheets.forms import activity_choice
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.forms.data_categories import show_suggestions
 from registry.records.sheets.forms.parts import criterion_figures, with_criterion
+from registry.records.sheets.inherited_values import carried_values, earlier_of_another_kind
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
 from registry.records.sheets.legal_grounds import BETWEEN_ORGANS, open_families
 
@@ -155,8 +155,8 @@ class PageForm:
             field = forms.TypedChoiceField(
                 label=self.form[name].label,
                 help_text=self.form[name].help_text,
-                choices=[*choices, (stored.UNCONFIRMED, data_categories.UNCONFIRMED)],
-                coerce=lambda code: "" if code == stored.UNCONFIRMED else code,
+                choices=[*choices, (stored_answers.UNCONFIRMED, data_categories.UNCONFIRMED)],
+                coerce=lambda code: "" if code == stored_answers.UNCONFIRMED else code,
                 required=False,
                 widget=forms.RadioSelect(CHIPS),
             )
@@ -168,7 +168,7 @@ class PageForm:
         """Ask where the answer decides something: in a change, or with values that belong to the company."""
         if "partner_name" not in self.names:
             return
-        partner = script.questions()["partner"]
+        partner = question_definitions.questions()["partner"]
         sheets = [self.record]
         if partner not in self.alone:
             sheets += [other for other, shared in following.items() if partner in shared]
@@ -186,8 +186,12 @@ class PageForm:
 
     def _fill_from(self, activity: ActivityVersion | None) -> None:
         known = activity_values.values_from(activity, self.record)
-        if activity and activity.persons_lowest is not None and "persons" not in stored.read(self.record.answers):
-            known |= {"persons": stored.OTHER, "persons_other": activity.persons}
+        if (
+            activity
+            and activity.persons_lowest is not None
+            and "persons" not in stored_answers.read(self.record.answers)
+        ):
+            known |= {"persons": stored_answers.OTHER, "persons_other": activity.persons}
         for name in known.keys() & self.form.fields.keys():
             self.form.initial[name] = known[name]
             self._name_source(name, activity_values.SOURCE)
@@ -223,10 +227,10 @@ class PageForm:
         field.widget.attrs["class"] = "boxes-v"
 
     def _offer(self, question: Question) -> None:
-        answer = [code for code in question.answer(self.record) if code != stored.LEFT_OPEN]
-        answer = [stored.UNCONFIRMED] if answer == [stored.UNPRINTED] else answer
-        labels = {code: one.label for code, one in question.choices.items()} | stored.ADDED
-        own, ticked = question.own_words(answer), [one if one in labels else stored.OTHER for one in answer]
+        answer = [code for code in question.answer(self.record) if code != stored_answers.LEFT_OPEN]
+        answer = [stored_answers.UNCONFIRMED] if answer == [stored_answers.UNPRINTED] else answer
+        labels = {code: one.label for code, one in question.choices.items()} | stored_answers.ADDED
+        own, ticked = question.own_words(answer), [one if one in labels else stored_answers.OTHER for one in answer]
         self.form.fields[question.key] = (forms.MultipleChoiceField if question.multiple else forms.ChoiceField)(
             label=question.label,
             choices=list(labels.items()),
@@ -247,7 +251,7 @@ class PageForm:
         if linkages or isinstance(self.record, LinkageVersion):
             self._drop_choice("logs", NO_SYSTEM)
             self._drop_choice("outage", NO_SYSTEM)
-        if any(script.questions()["cloud"].answer(linkage) == ["yes"] for linkage in linkages):
+        if any(question_definitions.questions()["cloud"].answer(linkage) == ["yes"] for linkage in linkages):
             self._drop_choice("erasure", NOTHING_KEPT)
 
     def _drop_choice(self, key: str, dropped: str) -> None:
@@ -305,7 +309,7 @@ class PageForm:
             setattr(self.typed, name, value)
         self.answers = {
             question: self._answer(question, is_strict)
-            for question in script.in_written_order(self.record, self.choices)
+            for question in question_definitions.in_written_order(self.record, self.choices)
             if self._is_called(question, self.typed) and question.key in form.cleaned_data
             if f"{question.key}_other" in form.cleaned_data
         }
@@ -347,21 +351,23 @@ class PageForm:
         ticked = given[question.key] if question.multiple else list(filter(None, [given[question.key]]))
         own = " ".join(given[other].splitlines())
         # A choice without a sentence says that none of the others holds.
-        silent = {code for code, one in question.choices.items() if not one.sentence} | {stored.UNCONFIRMED}
+        silent = {code for code, one in question.choices.items() if not one.sentence} | {stored_answers.UNCONFIRMED}
         silent.update(question.alone)
-        alone = stored.words(question.key, [one for one in ticked if one in silent][:1])
-        if stored.OTHER in ticked and not own:
+        alone = stored_answers.words(question.key, [one for one in ticked if one in silent][:1])
+        if stored_answers.OTHER in ticked and not own:
             self.form.add_error(other, "「その他」の内容を入力してください。")
         elif alone and len(ticked) > 1:
             self.form.add_error(question.key, f"「{alone}」は、他の選択肢と同時には選択できません。")
         elif is_strict and not ticked and question.required:
-            self.form.add_error(question.key, "選択してください。" if question.key == "makes_file" else stored.CHOOSE)
-        elif not ticked and (is_strict or question.answer(self.record) == [stored.LEFT_OPEN]):
-            return [stored.LEFT_OPEN]
-        elif ticked == [stored.UNCONFIRMED] and question.cell:
+            self.form.add_error(
+                question.key, "選択してください。" if question.key == "makes_file" else stored_answers.CHOOSE
+            )
+        elif not ticked and (is_strict or question.answer(self.record) == [stored_answers.LEFT_OPEN]):
+            return [stored_answers.LEFT_OPEN]
+        elif ticked == [stored_answers.UNCONFIRMED] and question.cell:
             is_accepted_so = self.record.valid_from and question.answer(self.record) == ticked
-            return ticked if is_accepted_so else [stored.UNPRINTED]
-        return [stored.OWN + own if one == stored.OTHER else one for one in ticked]
+            return ticked if is_accepted_so else [stored_answers.UNPRINTED]
+        return [stored_answers.OWN + own if one == stored_answers.OTHER else one for one in ticked]
 
     @property
     def shared_blocks(self) -> list[Block]:

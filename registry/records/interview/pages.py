@@ -11,13 +11,13 @@ from django.core.exceptions import NON_FIELD_ERRORS
 from django.db.models import TextField
 from django.http import QueryDict
 
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.web.interview import Block, Group, Section, columns
 from registry.activities.models import ActivityVersion
-from registry.records.interview import script, stored
-from registry.records.interview.copies import with_copy
+from registry.records.interview import question_definitions, stored_answers
+from registry.records.interview.answer_reuse import with_copy
 from registry.records.interview.forms import NO_SYSTEM, NOTHING_KEPT, PROVIDER, PageForm
-from registry.records.interview.script import Question
+from registry.records.interview.question_definitions import Question
 from registry.records.interview.steps import applies, questions_left
 from registry.records.models import LinkageVersion, RecordVersion
 from registry.records.review.checks.items import split_items
@@ -54,8 +54,12 @@ class SheetPage(PageForm):
         source: RecordVersion | None = None,
     ) -> None:
         self.records = records
-        of_file = Group("名簿やデータベースを、新たに作成しますか", [script.questions()["makes_file"]], column=2)
-        self.groups = sorted([*script.groups()[kind_of(record).code], of_file], key=lambda group: group.is_folded)
+        of_file = Group(
+            "名簿やデータベースを、新たに作成しますか", [question_definitions.questions()["makes_file"]], column=2
+        )
+        self.groups = sorted(
+            [*question_definitions.groups()[kind_of(record).code], of_file], key=lambda group: group.is_folded
+        )
         self.unread: dict[str, object] = {}  # what 保存して中断 cannot write into the sheet, by field
         self.origins: dict[str, str] = {}  # by field
         self.copy_note = f"「{source.shown_title}」から写しました。" if source else ""
@@ -72,7 +76,9 @@ class SheetPage(PageForm):
         self.form.needed |= {*CATEGORIES, "period_from", "period_to", "measures"}
         if "makes_file" in self.form.fields:
             field = cast(forms.ChoiceField, self.form.fields["makes_file"])
-            field.choices = [(code, choice.label) for code, choice in script.questions()["makes_file"].choices.items()]
+            field.choices = [
+                (code, choice.label) for code, choice in question_definitions.questions()["makes_file"].choices.items()
+            ]
         if "partner_address" in self.names:
             self.form["partner_address"].help_text = "台帳にある相手方は、空欄にすると台帳の住所を記載します。"
         self.blocks = [self._finished(block) for block in self.blocks]
@@ -121,7 +127,7 @@ class SheetPage(PageForm):
         """Whether this page will give a linkage its partner: one that was planned, or that an answer calls for."""
         if linkages := [other for other in self.records if isinstance(other, LinkageVersion)]:
             return not all(linkage.partner_name for linkage in linkages)
-        return "line" in (self.form["handover"].value() or []) and modules.is_on(LINKAGE.code)
+        return "line" in (self.form["handover"].value() or []) and features.is_on(LINKAGE.code)
 
     def _is_called(self, question: Question, sheet: RecordVersion) -> bool:
         if question.when == "open_term" and not (getattr(sheet, "continues_from", "") or question.answer(sheet)):
@@ -161,7 +167,7 @@ class SheetPage(PageForm):
             key = name.removesuffix("_other")
             self.unread |= {field: form[field].data for field in {name, key} if field in form.fields}
             self.values.pop(name, None)
-            self.answers.pop(script.questions().get(key), None)  # type: ignore[arg-type]
+            self.answers.pop(question_definitions.questions().get(key), None)  # type: ignore[arg-type]
             del form.errors[name]
 
     def _stays_shut(self, block: Block) -> bool:
@@ -175,7 +181,7 @@ class SheetPage(PageForm):
         if "handover" in given and self._adds_linkage():
             for key in [key for key in ("logs", "outage") if given.get(key) == NO_SYSTEM]:
                 self.form.add_error(key, "電算結合を伴う場合は、「システムを使わない」を選択できません。")
-        if given.get("cloud") == "yes" and given.get("erasure") == NOTHING_KEPT and modules.is_on(OUTSOURCING.code):
+        if given.get("cloud") == "yes" and given.get("erasure") == NOTHING_KEPT and features.is_on(OUTSOURCING.code):
             self.form.add_error("erasure", "クラウドに保存する場合は、「相手方には保存しない」を選択できません。")
 
     def _refuse_backward_period(self) -> None:
@@ -190,7 +196,7 @@ class SheetPage(PageForm):
     def _require_categories(self) -> None:
         for name in CATEGORIES:
             if name in self.names and not self.form[name].data:
-                self.form.add_error(name, stored.CHOOSE)
+                self.form.add_error(name, stored_answers.CHOOSE)
 
     def _require_provider(self) -> None:
         """One message at the list, unless the clerk has begun to type what it lacks."""

@@ -7,12 +7,12 @@ from django.db import transaction
 from django.db.models import TextField
 
 from nerima_core.common.wareki import PartialDate
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
-from registry.records.interview import script, stored
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
+from registry.records.interview import question_definitions, stored_answers
 from registry.records.interview.forms import PageArguments
 from registry.records.interview.linked_contracts import linkages_beside
-from registry.records.interview.script import Question, in_written_order, questions_of
+from registry.records.interview.question_definitions import Question, in_written_order, questions_of
 from registry.records.interview.shared_answers import contracts_beside
 from registry.records.interview.steps import followers
 from registry.records.models import LinkageVersion, OutsourcingVersion, PaperSection, Proposal, RecordVersion
@@ -23,10 +23,10 @@ from registry.records.proposals.services.locks import lock_proposal
 from registry.records.proposals.services.titles import offered_title
 from registry.records.review.checks.procedures import called_for, chosen_for, is_missing
 from registry.records.sheets import sharing
-from registry.records.sheets.carrying import carried_values, said_on
 from registry.records.sheets.contract_titles import contract_title
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.handled_items import with_received, without_received
+from registry.records.sheets.inherited_values import carried_values, said_on
 from registry.records.sheets.kinds import RecordKind, kind_of
 
 Answers = Mapping[Question, list[str]]
@@ -63,7 +63,7 @@ def _follow_on_proposal(proposal: Proposal, answers: Answers, actor: Actor) -> N
     """It notes a new file, and gets its title once a sheet has its 業務."""
     if proposal.title == UNTITLED and (title := offered_title(proposal.records())):
         proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
-    answer = answers.get(script.questions()["makes_file"])
+    answer = answers.get(question_definitions.questions()["makes_file"])
     if answer and (answer == ["yes"]) != ("file" in proposal.further_procedures):
         procedures = sorted(set(proposal.further_procedures) ^ {"file"})
         proposal.store_as(actor, action="edit_proposal", further_procedures=procedures)
@@ -72,7 +72,7 @@ def _follow_on_proposal(proposal: Proposal, answers: Answers, actor: Actor) -> N
 @transaction.atomic
 def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, actor: Actor) -> RecordVersion:
     """The sheet that another one calls for, with all that this one has answered. One that is there is given back."""
-    records = [one for one in locked(proposal, actor, "add_record").records() if not one.is_end]
+    records = [one for one in lock_and_authorize(proposal, actor, "add_record").records() if not one.is_end]
     if added := next((one for one in records if kind_of(one) is kind), None):
         return added
     (record,) = drafting.add_records(proposal, kind=kind, activities=[], actor=actor)
@@ -219,7 +219,9 @@ def _save(
     partner_change: str = "",
 ) -> RecordVersion:
     values = dict(values)
-    restriction = script.questions()["restriction"]  # its sentence refers to the others, and stays after them
+    restriction = question_definitions.questions()[
+        "restriction"
+    ]  # its sentence refers to the others, and stays after them
     closing = restriction.written_on(record)
     for question, answer in answers.items():
         if (name := question.target(record)) and answer != question.answer(record):
@@ -228,7 +230,7 @@ def _save(
             old = question.written_on(record)
             new = question.sentences(answer)
             values[name] = _rewritten(text, old, new, closing) if takes_lines or not new else "、".join(new)
-    given = stored.read(record.answers) | {question.key: answer for question, answer in answers.items()}
+    given = stored_answers.read(record.answers) | {question.key: answer for question, answer in answers.items()}
     given = {key: answer for key, answer in given.items() if answer}
     return drafting.edit_record(
         copy(record), values=values, answers=given, lock=lock, actor=actor, partner_change=partner_change

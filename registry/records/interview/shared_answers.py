@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from registry.records.interview.script import Question
+from registry.records.interview.question_definitions import Question
 from registry.records.models import LinkageVersion, OutsourcingVersion, RecordVersion
 from registry.records.review.checks.procedures import chosen_for
 from registry.records.sheets import sharing
-from registry.records.sheets.carrying import gaps_for, said_on
 from registry.records.sheets.handled_items import without_received
+from registry.records.sheets.inherited_values import gaps_for, said_on
 from registry.records.sheets.kinds import kind_of, sheet_name
 
 Following = Mapping[RecordVersion, Sequence[Question]]

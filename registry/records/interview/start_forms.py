@@ -12,10 +12,10 @@ from django.utils import timezone
 from nerima_core.organization.models import Department, User
 from nerima_core.web.interview import Block
 from registry.activities.models import ActivityVersion
-from registry.records.interview import script, stored
+from registry.records.interview import question_definitions, stored_answers
 from registry.records.interview.forms import PROVIDER, PageArguments
 from registry.records.interview.pages import SheetPage
-from registry.records.interview.script import Question
+from registry.records.interview.question_definitions import Question
 from registry.records.models import Proposal, RecordVersion
 from registry.records.planning.forms import SAME_ACTIVITY, OwnActivityField, QuestionsForm, intentions
 from registry.records.planning.procedures import Plan
@@ -135,7 +135,7 @@ class StartPage(SheetPage):
         arguments["values"] = {name: value for name, value in self.values.items() if not is_empty(value)}
         if "subject" in self.names and not self.plan().activity_name:  # else it would be named as the proposal
             arguments["values"] = {"subject": ""} | dict(arguments["values"])
-        makes_file = script.questions()["makes_file"]
-        arguments["answers"] = {**self.answers, makes_file: self.answers.get(makes_file) or [stored.LEFT_OPEN]}
-        arguments["questions"] = [script.questions()["business"], *arguments["questions"]]
+        makes_file = question_definitions.questions()["makes_file"]
+        arguments["answers"] = {**self.answers, makes_file: self.answers.get(makes_file) or [stored_answers.LEFT_OPEN]}
+        arguments["questions"] = [question_definitions.questions()["business"], *arguments["questions"]]
         return arguments

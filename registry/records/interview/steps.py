@@ -6,9 +6,9 @@ from django.db.models import TextField
 from django.urls import reverse
 
 from nerima_core.organization.models import User
-from registry.records.interview import stored
+from registry.records.interview import stored_answers
 from registry.records.interview.linked_contracts import may_end_a_linkage
-from registry.records.interview.script import Question, page_url, questions, questions_of
+from registry.records.interview.question_definitions import Question, page_url, questions, questions_of
 from registry.records.models import Proposal, RecordVersion
 from registry.records.planning.recipient_lists import may_be_repeated
 from registry.records.proposals.progress import hand_on_url
@@ -17,7 +17,7 @@ from registry.records.review.checks.procedures import chosen_for
 from registry.records.review.checks.reading import Reading
 from registry.records.review.services.completeness import missing_fields
 from registry.records.sheets import sharing
-from registry.records.sheets.carrying import said_on
+from registry.records.sheets.inherited_values import said_on
 from registry.records.sheets.kinds import OUTSOURCING, is_judged_by_act, kind_of
 from registry.records.sheets.kinds.base import is_empty
 
@@ -41,7 +41,7 @@ _CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
 
 def applies(question: Question, record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
     """An answer stays in view, and can be changed, when its condition no longer holds. `records`: of the proposal."""
-    if not question.when or question.answer(record) not in ([], [stored.LEFT_OPEN]):
+    if not question.when or question.answer(record) not in ([], [stored_answers.LEFT_OPEN]):
         return True
     if question.when == "sheet":  # it only finds out whether another sheet is needed
         return question.may_call_for_more(records)
@@ -121,7 +121,7 @@ def questions_left(record: RecordVersion, records: Sequence[RecordVersion]) -> l
 
 def _is_awaited(record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
     missing = set(missing_fields(record))
-    if record.position == 1 and record.answers.get("makes_file") == [stored.LEFT_OPEN]:
+    if record.position == 1 and record.answers.get("makes_file") == [stored_answers.LEFT_OPEN]:
         return True
     return any(
         missing.intersection(question.names(record)) or (question.choices and not question.answer(record))

@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from nerima_core.common.values import counts
 from registry.records.filings.links import question_url
-from registry.records.interview import stored
-from registry.records.interview.script import Question, groups, page_url, questions_of
+from registry.records.interview import stored_answers
+from registry.records.interview.question_definitions import Question, groups, page_url, questions_of
 from registry.records.models import RecordVersion
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.kinds import kind_of
@@ -54,7 +54,7 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
         typed = question.own_words(answer)
         own |= {typed, question.own_line(answer)}
         is_skipped = question.when == "sheet" and record.answers and not answer and question.may_call_for_more(records)
-        if is_skipped or stored.UNKNOWN.intersection(answer) or says_unknown(typed):
+        if is_skipped or stored_answers.UNKNOWN.intersection(answer) or says_unknown(typed):
             found.append(Unconfirmed(question.label, question.check, question_url(record, question=question.key)))
     for name in kind.editable:
         value = record.serializable_value(name)
@@ -71,7 +71,7 @@ def left_for_paper(records: Sequence[RecordVersion]) -> list[tuple[str, str, lis
     for record in records:
         folds = [group for group in groups()[kind_of(record).code] if group.is_folded]
         folded = [question for fold in folds for question in fold.questions]
-        left = [question for question in folded if question.answer(record) == [stored.LEFT_OPEN]]
+        left = [question for question in folded if question.answer(record) == [stored_answers.LEFT_OPEN]]
         if left and not record.is_end:
             found.append((kind_of(record).label, f"{page_url(record)}?paper=1", left))
     return found

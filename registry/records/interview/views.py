@@ -11,26 +11,26 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from nerima_core.common.boxes import typed_in
-from nerima_core.common.text import row_number
-from nerima_core.common.views import answer_form, go_to
+from nerima_core.common.field_values import typed_in
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.common.wareki import format_date
 from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.web import menu_counts
+from nerima_core.web.double_submit import create_once
+from nerima_core.web.error_handling import errors_to_form
+from nerima_core.web.inline_section_creation import NewSections, adds_sections
 from nerima_core.web.interview import choose_source, copy_source, goes_on, keep_unread, note_draft, paused, unread_on
-from nerima_core.web.new_sections import NewSections, adds_sections
-from nerima_core.web.refusals import refusals_in
-from nerima_core.web.second_presses import create_once
 from nerima_core.web.side_effects import side_effects_as_message
 from registry.records.contracts.yearly_contracts import awaiting_renewal
-from registry.records.interview import copies, services
-from registry.records.interview.causes import cause_of_sheet
+from registry.records.interview import answer_reuse, services
 from registry.records.interview.duplicates import warn_of_duplicates
 from registry.records.interview.pages import SheetPage
-from registry.records.interview.script import page_url
+from registry.records.interview.question_definitions import page_url
+from registry.records.interview.question_reasons import cause_of_sheet
 from registry.records.interview.start_forms import StartPage
 from registry.records.interview.steps import first_awaited, resume_url
 from registry.records.interview.warnings import warn_of_sentences, warn_of_spare_sheets
@@ -61,24 +61,24 @@ def _start(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewS
     if "earlier" in request.GET:
         return _choose_source(request, kinds[0])
     data = request.POST if request.method == "POST" else None
-    source = copy_source(request, copies.sources(request.user, kinds[0]))
+    source = copy_source(request, answer_reuse.sources(request.user, kinds[0]))
     if question := _ask_about_renewal(request, source):
         return question
-    added_to = row_number(request.GET.get("added_to", ""))
-    source = source or copies.source_for_added_partner(request.user, kinds[0], added_to)
+    added_to = parse_pk(request.GET.get("added_to", ""))
+    source = source or answer_reuse.source_for_added_partner(request.user, kinds[0], added_to)
     preset = request.GET.get("activity", "")
     asked = _with_sections(sections, lambda: StartPage(data, kinds, request.user, preset=preset, source=source))
     if asked.is_valid(is_strict=goes_on(request)):
         plan = asked.plan()
         title = asked.form.cleaned_data.get("title") or (plan.title if plan.activity_name else services.UNTITLED)
         start = partial(services.start_interview, plan, title=title, page=asked.arguments(), actor=request.user)
-        with refusals_in(asked.form):
+        with errors_to_form(asked.form):
             proposal = create_once(request, start, draft_name="title")
             records = proposal.records()
             note_draft(request, page_url(records[0]))
             _keep_unread(request, asked, records[0])
             warn_of_duplicates(request, [], records)
-            return go_to(request, _next_url(request, records[0], records, source))
+            return htmx_redirect(request, _next_url(request, records[0], records, source))
     return _render(request, asked, {"creates": True})
 
 
@@ -100,7 +100,7 @@ def _with_sections[Page: SheetPage](sections: NewSections, make: Callable[[], Pa
 
 
 def _choose_source(request: SignedInRequest, kind: RecordKind, own: int | None = None) -> HttpResponse:
-    sheets = copies.sources(request.user, kind).exclude(pk=own).select_related("proposal").order_by("-pk")
+    sheets = answer_reuse.sources(request.user, kind).exclude(pk=own).select_related("proposal").order_by("-pk")
     rows = []
     for sheet in sheets:
         partner = getattr(sheet, "partner_name", "") or getattr(sheet, "providing_department_name", "")
@@ -132,7 +132,7 @@ def _next_url(
     if following is None:
         return hand_on_url(request.user, record.proposal, records)
     if source and type(following) is not type(source):
-        beside = copies.sources(request.user, kind_of(following)).filter(proposal=source.proposal_id).first()
+        beside = answer_reuse.sources(request.user, kind_of(following)).filter(proposal=source.proposal_id).first()
         if beside:
             return f"{page_url(following)}?copy={beside.pk}"
     return page_url(following)
@@ -150,7 +150,7 @@ def _render(request: SignedInRequest, asked: SheetPage, context: Mapping[str, ob
         "columns": asked.columns,
         "partners": Partner.objects.values_list("name", flat=True) if "partner_name" in asked.names else (),
     }
-    return answer_form(request, "records/interview_page.html", shown | dict(context), invalid=asked.form.is_bound)
+    return render_form(request, "records/interview_page.html", shown | dict(context), invalid=asked.form.is_bound)
 
 
 @require_safe
@@ -158,9 +158,9 @@ def resume_proposal(request: SignedInRequest, pk: int) -> HttpResponse:
     """To where the draft goes on; to its page for those who cannot edit it now."""
     proposal = rules.find(PROPOSALS, request.user, "resume_proposal", pk=pk)
     if not rules.may_on(request.user, "edit_proposal", proposal):
-        return go_to(request, proposal)
+        return htmx_redirect(request, proposal)
     paused_pages = unread_on(request, *(page_url(record) for record in proposal.records()))
-    return go_to(request, next(iter(paused_pages), "") or resume_url(request.user, proposal))
+    return htmx_redirect(request, next(iter(paused_pages), "") or resume_url(request.user, proposal))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -180,7 +180,7 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
         return _choose_source(request, kind, pk)
     records = record.proposal.records()
     record = next((copy(one) for one in records if one == record), record)  # it was read with its related rows
-    source = copy_source(request, copies.sources(request.user, kind)) if "copy" in request.GET else None
+    source = copy_source(request, answer_reuse.sources(request.user, kind)) if "copy" in request.GET else None
     if not record.is_change and (question := _ask_about_renewal(request, source)):
         return question
     asked = _with_sections(sections, lambda: SheetPage(data, record, records, source))
@@ -188,10 +188,10 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
         for unread in unread_on(request, page_url(record)).values():
             asked.form.initial.update(unread)
     if not asked.columns:
-        return go_to(request, resume_url(request.user, record.proposal))
+        return htmx_redirect(request, resume_url(request.user, record.proposal))
     differences = []
     if asked.is_valid(is_strict=goes_on(request)):
-        with refusals_in(asked.form):
+        with errors_to_form(asked.form):
             try:
                 with side_effects_as_message(request):
                     remaining = services.answer_page(record, page=asked.arguments(), actor=request.user)
@@ -204,6 +204,6 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
             warn_of_sentences(request, remaining)
             warn_of_duplicates(request, records, saved)
             warn_of_spare_sheets(request, record, saved)
-            return go_to(request, _next_url(request, record, saved, source))
+            return htmx_redirect(request, _next_url(request, record, saved, source))
     context = {"proposal": record.proposal, "differences": differences, "cause": cause_of_sheet(record, records)}
     return _render(request, asked, context)

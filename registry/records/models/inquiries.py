@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from django.db import models
 from django.db.models import F, Q
 
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.pages import HasPage
 from nerima_core.common.validators import reason_text
 from nerima_core.history.models import TrackedModel
 from nerima_core.organization.models import Department, User

@@ -21,7 +21,7 @@ class Linkage(TrackedModel):
     """電算結合: what stays the same through every 変更."""
 
     token = models.UUIDField("送信票", unique=True, editable=False)
-    # The contract for the same service; read it through `records.pairs.sheets`.
+    # The contract for the same service; read it through `records.linked_contracts.sheets`.
     contract = models.OneToOneField(
         Outsourcing, models.PROTECT, null=True, blank=True, related_name="paired_linkage", verbose_name="対の外部委託"
     )

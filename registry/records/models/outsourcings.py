@@ -3,7 +3,7 @@
 from django.db import models
 
 from nerima_core.common.fields import PartialDateField
-from nerima_core.common.rows import RowsField
+from nerima_core.common.row_fields import RowsField
 from nerima_core.common.validators import long_text
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.versions import VersionQuerySet

@@ -6,13 +6,13 @@ from django.db import models
 from django.db.models import Exists, OuterRef, Q
 from django.utils.text import Truncator
 
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.pages import HasPage
 from nerima_core.common.validators import long_text
 from nerima_core.files.models import StoredFile
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.removal import InUseQuerySet
+from nerima_core.history.soft_delete import InUseQuerySet
 from nerima_core.organization.scoping import DepartmentScoped
 from registry.records.models.partners import Partner
 from registry.records.models.proposals import Proposal

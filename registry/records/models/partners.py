@@ -4,8 +4,8 @@ from datetime import date
 
 from django.db import models
 
-from nerima_core.common.pages import HasPage
-from nerima_core.common.rows import Column, RowsField, date_in
+from nerima_core.common.detail_urls import HasPage
+from nerima_core.common.row_fields import Column, RowsField, date_in
 from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
 from nerima_core.history.locking import CountedSaves

@@ -6,7 +6,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from nerima_core.common.fields import PartialDateField
-from nerima_core.common.rows import Column, RowsField
+from nerima_core.common.row_fields import Column, RowsField
 from nerima_core.common.validators import long_text
 from nerima_core.common.volumes import validate_volume
 from nerima_core.common.wareki import PartialDate

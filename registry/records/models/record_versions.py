@@ -10,15 +10,15 @@ from django.db import models
 from django.db.models import Case, Exists, F, OuterRef, Q, When
 from django.db.models.functions import Coalesce
 
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.fields import PartialDateField
-from nerima_core.common.pages import HasPage
-from nerima_core.common.rows import Column, RowsField
+from nerima_core.common.row_fields import Column, RowsField
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.history.versions import VersionModel
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 from registry.activities.models import Activity
-from registry.records.interview.stored import AnswersField
+from registry.records.interview.stored_answers import AnswersField
 from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.states import SETTLED, UNDECIDED, UNDER_REVIEW, WAITING, Route, Status
 
@@ -56,7 +56,7 @@ class RecordVersion(DepartmentScoped, VersionModel, HasPage):
         Activity, models.PROTECT, null=True, blank=True, related_name="%(class)ss", verbose_name="業務"
     )
     # 移管: who answers for the record in place of the proposal's department, once it is in force. The sheet stays.
-    # Derived from `registry.transfers.holders` so that lists need no subquery; read it through `owner`.
+    # Derived from `registry.transfers.responsible_departments` so that lists need no subquery; read it through `owner`.
     transferred_to = models.ForeignKey(
         Department, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="移管先の課"
     )

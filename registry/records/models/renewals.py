@@ -5,7 +5,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.pages import HasPage
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.validators import reason_text
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel

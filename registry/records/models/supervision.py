@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 
-from nerima_core.common.rows import Column, RowsField
+from nerima_core.common.row_fields import Column, RowsField
 from nerima_core.common.validators import long_text
 from nerima_core.files.models import Scan
 from nerima_core.history.locking import CountedSaves

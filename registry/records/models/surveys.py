@@ -10,7 +10,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from nerima_core.common import fiscal_year
-from nerima_core.common.pages import HasPage
+from nerima_core.common.detail_urls import HasPage
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
 from nerima_core.organization.models import Department

@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from nerima_core.common.regime import Body
-from nerima_core.printing.prose.cleaning import clean
-from nerima_core.printing.prose.setting import Piece, is_changed, pieces
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.typesetting import TypesetBlock, is_changed, pieces
 
 Values = Mapping[str, Any]
 _WIDE = str.maketrans("0123456789", "０１２３４５６７８９")
@@ -18,7 +18,7 @@ class ComposedSection:
 
     key: str
     heading: list[str]
-    pieces: list[Piece]
+    pieces: list[TypesetBlock]
     place: str
     changed: bool
 

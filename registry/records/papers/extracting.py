@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from nerima_core.printing.prose.reading import Kind, figure_names, read, words
+from nerima_core.printing.prose.parser import BlockKind, figure_names, read, words
 from registry.records.models import Side
 from registry.records.papers.layouts import measure_side
 
@@ -31,10 +31,12 @@ def partner_measures(section: Mapping[str, Any], text: str) -> list[str]:
     group = ""
     for block in read(text):
         line = words(text, block.span)
-        if block.kind is Kind.GROUP:
+        if block.kind is BlockKind.GROUP:
             group = line
-        elif block.kind not in (Kind.GAP, Kind.FIGURE) and not (_LEAD.search(line) or _ONLY_A_MARK.fullmatch(line)):
-            wording = line[block.marker :].strip() if block.kind is Kind.ITEM else line
+        elif block.kind not in (BlockKind.GAP, BlockKind.FIGURE) and not (
+            _LEAD.search(line) or _ONLY_A_MARK.fullmatch(line)
+        ):
+            wording = line[block.marker :].strip() if block.kind is BlockKind.ITEM else line
             if wording and measure_side(section, group) == Side.PARTNER:
                 found.append(wording)
     return found
@@ -47,8 +49,8 @@ def attachments(text: str) -> list[FoundAttachment]:
     for block in read(text):
         line = words(text, block.span)
         omitted = omitted or bool(_OMITTED.search(line))
-        name = line[block.marker :].strip() if block.kind is Kind.ITEM else line.strip()
-        if name and block.kind is not Kind.FIGURE and not line.startswith("※"):
+        name = line[block.marker :].strip() if block.kind is BlockKind.ITEM else line.strip()
+        if name and block.kind is not BlockKind.FIGURE and not line.startswith("※"):
             found.setdefault(name[:200], FoundAttachment(name[:200], omitted))
     return list(found.values())
 

@@ -10,7 +10,7 @@ from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
 from nerima_core.files.services import content_of
 from nerima_core.printing.pdf import PICTURE
-from nerima_core.printing.prose.reading import figure_names
+from nerima_core.printing.prose.parser import figure_names
 from registry.records.models import Attachment, Paper
 
 MOST_POINTS = 2000  # on the longer side: 300 dpi over the width of the paper

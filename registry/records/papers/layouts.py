@@ -10,7 +10,7 @@ from django.db.models import F
 from nerima_core.common import municipality
 from nerima_core.organization.models import Ward
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.paste_cleanup import clean
 from registry.records.models import Checklist, Proposal, Side
 from registry.records.papers.sheets import PAPER_FAMILY
 from registry.records.sheets.regimes import is_under_act

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
-from registry.records.interview.script import measures_of, questions, questions_of
+from registry.records.interview.question_definitions import measures_of, questions, questions_of
 from registry.records.models import RecordVersion, Side
 from registry.records.papers.layouts import EMPTY_ITEM, Wording, measure_side, sections_of
 

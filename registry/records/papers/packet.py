@@ -9,12 +9,12 @@ from django.template.loader import render_to_string
 
 from nerima_core.files.gate.services import outgoing_content
 from nerima_core.files.kinds import FileType
-from nerima_core.printing import joining, output, pdf, sheets
-from nerima_core.printing.joining import Part
+from nerima_core.printing import output, pdf, pdf_concatenation, sheets
 from nerima_core.printing.pdf import PICTURE
-from nerima_core.printing.press import Order
-from nerima_core.printing.prose.cleaning import clean
-from nerima_core.printing.prose.setting import pieces
+from nerima_core.printing.pdf_concatenation import PdfPart
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.typesetting import pieces
+from nerima_core.printing.render_pool import Order
 from registry.records.models import Attachment, Paper, PaperAttachment, RecordVersion
 from registry.records.papers.figures import for_print
 from registry.records.papers.sheets import CHECKLIST, PAPER
@@ -45,7 +45,7 @@ def print_packet(paper: Paper, today: date, allow_missing: bool) -> bytes:
 
     An attachment that an earlier paper of the file has is not printed again: 「以下資料は、…と同一のため省略する。」
     """
-    return joining.join(packet_parts(paper, today, allow_missing), title=f"{sheets.get(PAPER).title} {paper}")
+    return pdf_concatenation.join(packet_parts(paper, today, allow_missing), title=f"{sheets.get(PAPER).title} {paper}")
 
 
 def packet_parts(
@@ -57,7 +57,7 @@ def packet_parts(
     words: str = "",
     render: Render = pdf.render,
     marks_changes: bool = False,
-) -> list[Part]:
+) -> list[PdfPart]:
     """The parts of `print_packet`, each a PDF.
 
     `printed`: of what other papers print of the same occasion, the digests of files → how their paper is called; what
@@ -75,19 +75,19 @@ def record_parts(
     *,
     render: Render = pdf.render,
     marks_changes: bool = False,
-) -> list[Part]:
+) -> list[PdfPart]:
     """The 記録票 alone, each a PDF. Raises MissingGlyphs, NoLayout."""
     return _rendered([_record(record, today, "", marks_changes) for record in records], allow_missing, render)
 
 
-def _rendered(found: Sequence[_Own | Part], allow_missing: bool, render: Render) -> list[Part]:
+def _rendered(found: Sequence[_Own | PdfPart], allow_missing: bool, render: Render) -> list[PdfPart]:
     own = [part for part in found if isinstance(part, _Own)]
     checked = iter(output.checked([part.fragment for part in own], allow_missing=allow_missing))
     parts = []
     for part in found:
         if isinstance(part, _Own):
             content = render([next(checked)], title=part.bookmark, pictures=part.pictures)
-            part = Part(part.bookmark, content, part.prefix)
+            part = PdfPart(part.bookmark, content, part.prefix)
         parts.append(part)
     return parts
 
@@ -125,7 +125,7 @@ def _names(text: str, record: RecordVersion) -> bool:
 
 def _parts(
     paper: Paper, today: date, printed: dict[str, str], words: str, marks_changes: bool
-) -> Iterator[_Own | Part]:
+) -> Iterator[_Own | PdfPart]:
     sheet = sheets.get(PAPER)
     layout = sheets.layout_for(sheet, paper, today=today)
     fragment = sheets.render_fragment(sheet, sheet.values(paper), layout)
@@ -146,7 +146,7 @@ def _checklists(paper: Paper, today: date) -> Iterator[_Own]:
         yield _Own(layout.title, sheets.render_fragment(sheet, sheet.values(checklist), layout), {}, f"別紙{number}-")
 
 
-def _attached(paper: Paper, printed: dict[str, str], words: str) -> Iterator[_Own | Part]:
+def _attached(paper: Paper, printed: dict[str, str], words: str) -> Iterator[_Own | PdfPart]:
     lines = paper.attachments.in_use().filter(is_omitted=False, in_text=False).select_related("attachment__file")
     lines = [line for line in lines if not line.attachment.is_record]  # those follow as sheets
     earlier = {pk: f"「{other}」" for pk, other in shared_with(paper).items()}
@@ -165,13 +165,13 @@ def _attached(paper: Paper, printed: dict[str, str], words: str) -> Iterator[_Ow
         yield _omission(omitted)
 
 
-def _attachment(attachment: Attachment, prefix: str) -> Iterator[_Own | Part]:
+def _attachment(attachment: Attachment, prefix: str) -> Iterator[_Own | PdfPart]:
     """Its file as it is; a picture on a page of ours; what is kept as text alone, set as text; nothing for nothing."""
     stored = attachment.file
     if stored is not None and stored.discarded_at is not None:
         yield _own_sheet(attachment.name, prefix, text=DISCARDED)
     elif stored is not None and FileType(stored.type) is FileType.PDF:
-        yield Part(attachment.name, outgoing_content(stored), prefix, is_foreign=True)
+        yield PdfPart(attachment.name, outgoing_content(stored), prefix, is_foreign=True)
     elif stored is not None:
         pictures = {stored.digest: for_print(stored)}
         yield _own_sheet(attachment.name, prefix, src=f"{PICTURE}{stored.digest}", pictures=pictures)

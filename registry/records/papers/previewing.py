@@ -3,11 +3,11 @@
 from collections.abc import Mapping
 from typing import Any
 
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.common.validators import MAX_TEXT
 from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.paste_cleanup import clean
 from registry.records.models import Paper
 from registry.records.papers.figures import figures_on_screen
 from registry.records.papers.forms.papers import PaperForm
@@ -51,7 +51,7 @@ def _typed(form: PaperForm, saved: Mapping[str, Any]) -> dict[str, Any]:
     return {
         "title": form["title"].value() if "title" in form.fields else "",
         "baseline_name": form["baseline_name"].value() if "baseline_name" in form.fields else "",
-        "choices": {key: row_number(str(value)) or 0 for key, value in _starting(form, "choice_").items()},
+        "choices": {key: parse_pk(str(value)) or 0 for key, value in _starting(form, "choice_").items()},
         "sections": _starting(form, "text_"),
         # Without a field for what stood before, there is nothing to compare with yet.
         "baseline": old if marks and old else None,

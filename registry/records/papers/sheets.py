@@ -7,7 +7,7 @@ from typing import Any
 from django.utils import timezone
 
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.setting import pieces
+from nerima_core.printing.prose.typesetting import pieces
 from nerima_core.printing.sheets import Sheet, layout_for
 from registry.records.models import Checklist, Paper
 from registry.records.papers.checklists import former_items

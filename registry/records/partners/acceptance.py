@@ -8,10 +8,10 @@ from django.utils import timezone
 
 from nerima_core.web.forms import StepForm
 from registry.records.models import Partner, RecordVersion
-from registry.records.partners.changes import changes_partner
 from registry.records.partners.links import keeps_link, new_partner, suggested_partner, with_partners
 from registry.records.partners.names import PartnerBook, partner_key
 from registry.records.partners.periods import Sheet
+from registry.records.partners.replacements import changes_partner
 from registry.records.partners.update_questions import update_fields
 
 _NEW = "new"

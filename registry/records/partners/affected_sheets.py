@@ -8,8 +8,8 @@ from django.db.models import Q
 
 from registry.records.models import Partner
 from registry.records.partners.periods import PARTNER_KINDS, Sheet
-from registry.records.register.holders import with_holders
-from registry.records.register.present_names import naming_partners
+from registry.records.register.current_names import naming_partners
+from registry.records.register.responsible_departments import with_holders
 from registry.records.states import UNDECIDED
 
 

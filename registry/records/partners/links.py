@@ -3,13 +3,13 @@
 from typing import cast
 from uuid import uuid4
 
-from nerima_core.history.writing import Write
+from nerima_core.history.write_context import WriteContext
 from registry.records.models import Partner, RecordVersion
 from registry.records.models.parts import WithPartner
-from registry.records.partners.changes import PartnerChange, changes_partner, is_known_name, new_turn
 from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.names import is_same_name, names_one_body, partner_named
 from registry.records.partners.periods import PARTNER_KINDS, Sheet, sheets_of
+from registry.records.partners.replacements import PartnerChange, changes_partner, is_known_name, new_turn
 
 
 def with_partners(records: list[RecordVersion]) -> list[Sheet]:
@@ -41,7 +41,7 @@ def suggested_partner(sheet: Sheet) -> Partner | None:
     return new_partner(sheet) if names_one_body(sheet.partner_name) else None
 
 
-def link_partner(sheet: Sheet, partner: Partner | None, write: Write) -> None:
+def link_partner(sheet: Sheet, partner: Partner | None, write: WriteContext) -> None:
     """Point `sheet` to `partner`, which is registered if it is new. The caller saves the sheet."""
     if partner is not None and partner.pk is None:
         lock_partner_names()
@@ -50,7 +50,7 @@ def link_partner(sheet: Sheet, partner: Partner | None, write: Write) -> None:
     sheet.partner = partner
 
 
-def follow_correction(record: RecordVersion, before: RecordVersion, answer: str, write: Write) -> None:
+def follow_correction(record: RecordVersion, before: RecordVersion, answer: str, write: WriteContext) -> None:
     """正誤: the name was misspelt, or the sheet had named the wrong partner all along. The caller saves the sheet."""
     if not isinstance(record, WithPartner):
         return
@@ -70,7 +70,7 @@ def follow_correction(record: RecordVersion, before: RecordVersion, answer: str,
         _correct_row(sheet.partner, sheet, stored, write)
 
 
-def _correct_row(partner: Partner, sheet: Sheet, stored: Sheet, write: Write) -> None:
+def _correct_row(partner: Partner, sheet: Sheet, stored: Sheet, write: WriteContext) -> None:
     """A row that serves one record alone has taken its slip from it."""
     values = {}
     if partner.name == stored.partner_name != sheet.partner_name and partner_named(sheet.partner_name) is None:

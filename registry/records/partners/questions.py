@@ -6,12 +6,12 @@ from django import forms
 from django.urls import reverse
 from django.utils.html import format_html
 
-from nerima_core.common.forms import WardModelForm
+from nerima_core.common.forms import ProjectModelForm
 from nerima_core.web.interview import CHIPS
 from registry.records.models import OutsourcingVersion
-from registry.records.partners.changes import PartnerChange, changes_partner, has_partner_values, is_known_name
 from registry.records.partners.names import is_same_name
 from registry.records.partners.periods import Sheet
+from registry.records.partners.replacements import PartnerChange, changes_partner, has_partner_values, is_known_name
 from registry.records.sheets.kinds import kind_of
 
 FIELD = "partner_change"
@@ -39,7 +39,7 @@ class PartnerChangeField(forms.ChoiceField):
         super().validate(value)
 
 
-def ask_in_sheet(form: WardModelForm, sheet: Sheet) -> bool:
+def ask_in_sheet(form: ProjectModelForm, sheet: Sheet) -> bool:
     """Add the question where its answer decides something, and return whether it does. A 変更 starts on `sheet`."""
     if not (sheet.valid_from or sheet.is_change):
         if has_partner_values(sheet):

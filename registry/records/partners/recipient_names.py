@@ -1,4 +1,4 @@
-"""A partner's name among a file's 経常的提供先 is a copy (`registry.copies`)."""
+"""A partner's name among a file's 経常的提供先 is a copy (`registry.entry_updates`)."""
 
 import re
 from collections.abc import Iterator
@@ -7,9 +7,9 @@ from types import SimpleNamespace as Row
 
 from django.db.models import Q
 
-from nerima_core.common.rows import date_in
-from registry.activities.copies.sources import Cause, Line, Outdated, register
-from registry.file_register.copies import FileSource
+from nerima_core.common.row_fields import date_in
+from registry.activities.entry_updates.sources import Cause, Outdated, ValueChange, register
+from registry.file_register.entry_update_sources import FileSource
 from registry.records.models import Partner
 from registry.records.partners.names import PartnerBook, partner_key
 
@@ -46,7 +46,9 @@ class RecipientNames(FileSource):
                 found.setdefault(change[0], {})[name] = change[1]
         for cause, renamed in found.items():
             values = {"recipients": _replaced(parts, renamed)}
-            yield from (Outdated(cause, values, Line("記録情報の経常的提供先", *pair)) for pair in renamed.items())
+            yield from (
+                Outdated(cause, values, ValueChange("記録情報の経常的提供先", *pair)) for pair in renamed.items()
+            )
 
     def _named(self, name: str) -> Partner | None:
         return self.book.find(name) or self.book.by_pk.get(self.earlier.get(partner_key(name), 0))

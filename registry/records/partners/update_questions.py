@@ -11,7 +11,7 @@ from django.utils import timezone
 from nerima_core.common.text import name_key
 from registry.records.models import Partner
 from registry.records.partners.affected_sheets import affected_sheets
-from registry.records.partners.events import NewDetails, new_details
+from registry.records.partners.name_changes import NewDetails, new_details
 from registry.records.partners.periods import Sheet
 
 _KEEP = "keep"

@@ -9,7 +9,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.history.bulk import BATCH, create_all_as, save_all_as
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.records.models import Partner
 from registry.records.partners.names import (
     PartnerBook,

@@ -7,12 +7,12 @@ from django import forms
 from django.db.models import F, QuerySet
 
 from nerima_core.common.fields import PartialDateFormField
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.municipality import localize, localize_lazy
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import Department, User
 from nerima_core.web.forms import ECHO
-from nerima_core.web.new_sections import may_add
+from nerima_core.web.inline_section_creation import may_add
 from registry.activities.models import ActivityVersion
 from registry.records.models import ProvisionVersion
 from registry.records.planning.procedures import PERSONS, UNKNOWN, Plan, band_for
@@ -29,7 +29,7 @@ SAME_ACTIVITY = "同じ業務の中での利用は目的外利用に該当しま
 
 def intentions() -> list[tuple[str, str]]:
     """Those of the kinds whose module is on."""
-    return [(code, str(words)) for code, words in INTENTIONS.items() if modules.is_on(code)]
+    return [(code, str(words)) for code, words in INTENTIONS.items() if features.is_on(code)]
 
 
 class ActivityField(forms.ModelChoiceField):
@@ -81,7 +81,7 @@ def _yes_no_or_unknown(label: Any, help_text: str) -> forms.TypedChoiceField:
     )
 
 
-class QuestionsForm(WardForm):
+class QuestionsForm(ProjectForm):
     """What a department plans to do."""
 
     kind = forms.MultipleChoiceField(
@@ -231,7 +231,7 @@ class QuestionsForm(WardForm):
         )
 
 
-class StartProposalForm(WardForm):
+class StartProposalForm(ProjectForm):
     """The proposal that the answers call for."""
 
     title = forms.CharField(label="件名", max_length=200)

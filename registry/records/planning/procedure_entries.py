@@ -14,7 +14,7 @@ from registry.filing.states import ActivityStatus
 from registry.records.models import Proposal
 
 
-class Entry(NamedTuple):
+class ProcedureEntry(NamedTuple):
     """A row of another register, and how far it is."""
 
     name: str
@@ -22,10 +22,10 @@ class Entry(NamedTuple):
     url: str
 
 
-def activity_entries(versions: Sequence[ActivityVersion]) -> list[Entry]:
+def activity_entries(versions: Sequence[ActivityVersion]) -> list[ProcedureEntry]:
     """With the number that the 記録票 needs."""
     return [
-        Entry(
+        ProcedureEntry(
             f"{one.activity.number or ''} {one.name}".strip(),
             one.get_status_display(),
             reverse("view_activity", args=[one.activity_id]),
@@ -34,7 +34,7 @@ def activity_entries(versions: Sequence[ActivityVersion]) -> list[Entry]:
     ]
 
 
-def file_entries(activity: Activity, proposal: Proposal, user: User) -> list[Entry]:
+def file_entries(activity: Activity, proposal: Proposal, user: User) -> list[ProcedureEntry]:
     """The business's files that were begun after the proposal: an older one is not the new file that it plans."""
     linked = PersonalFileVersion.objects.serving(activity.pk).filter(file__abolished_on=None, is_migrated=False)
     rows = rules.permitted(linked.exclude(status=ActivityStatus.WITHDRAWN), user, "view_personalfileversion")
@@ -43,12 +43,14 @@ def file_entries(activity: Activity, proposal: Proposal, user: User) -> list[Ent
     # Of each file its last registered version, else the one under way.
     versions = sorted(rows.exclude(file__in=older), key=lambda row: (row.status == ActivityStatus.REGISTERED, row.pk))
     return [
-        Entry(one.name, one.get_status_display(), reverse("view_personalfile", args=[one.file_id]))
+        ProcedureEntry(one.name, one.get_status_display(), reverse("view_personalfile", args=[one.file_id]))
         for one in {one.file_id: one for one in versions}.values()
     ]
 
 
-def work_entries(activity: Activity, user: User) -> list[Entry]:
+def work_entries(activity: Activity, user: User) -> list[ProcedureEntry]:
     """The 事務 that name the business; read through the relation, as their application lies above this one."""
     rows = rules.permitted(activity.assessed_works.filter(is_removed=False, ended_on=None), user, "view_assessedwork")
-    return [Entry(one.name, "事務の登録済、評価の状況は事務のページで確認", one.get_absolute_url()) for one in rows]
+    return [
+        ProcedureEntry(one.name, "事務の登録済、評価の状況は事務のページで確認", one.get_absolute_url()) for one in rows
+    ]

@@ -9,19 +9,19 @@ from urllib.parse import urlencode
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common import protection
+from nerima_core.common import assessment_rules
 from nerima_core.common.municipality import localize
 from nerima_core.common.values.counts import band_of
 from nerima_core.common.wareki import BLANK, PartialDate, format_date
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.models import Department, User
 from registry.activities.models import Activity, ActivityVersion
 from registry.file_register import publication
 from registry.file_register.models import FilePolicy
-from registry.records.interview.script import questions
+from registry.records.interview.question_definitions import questions
 from registry.records.models import Proposal, RecordVersion
 from registry.records.planning import procedure_entries
-from registry.records.planning.procedure_entries import Entry
+from registry.records.planning.procedure_entries import ProcedureEntry
 from registry.records.planning.registrations import Unlinked, start_url, unlinked
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind
 from registry.records.states import Status
@@ -41,7 +41,7 @@ class Persons(NamedTuple):
 
 
 def _bands() -> dict[str, Persons]:
-    starts = sorted(band.persons for band in protection.BANDS)
+    starts = sorted(band.persons for band in assessment_rules.BANDS)
     ends = [*(start - 1 for start in starts[1:]), None]
     return {str(start): Persons(start, end) for start, end in zip(starts, ends, strict=True)}
 
@@ -89,7 +89,7 @@ class Procedure:
     reason: str
     link: str = ""
     url: str = ""
-    entries: Sequence[Entry] = ()  # what that register holds for it by now
+    entries: Sequence[ProcedureEntry] = ()  # what that register holds for it by now
 
 
 # By code: the procedure's name, and the label and the route of the page where it starts.
@@ -141,7 +141,7 @@ def open_sheets(plan: Plan) -> list[tuple[str, str]]:
         (LINKAGE, plan.connects, localize("回線でデータを送受信する場合は必要です。情報政策課に確認してください。")),
     ]
     unanswered = [(kind, words) for kind, answer, words in questions if answer is None and kind not in plan.kinds]
-    return [(kind.label, words) for kind, words in unanswered if modules.is_on(kind.code)]
+    return [(kind.label, words) for kind, words in unanswered if features.is_on(kind.code)]
 
 
 def further_procedures(plan: Plan, day: date) -> list[Procedure]:
@@ -161,7 +161,7 @@ def related_procedures(proposal: Proposal, records: Sequence[RecordVersion], day
     persons = max(bands, key=lambda band: 1 if band.lowest is None else band.lowest)  # unknown beats the lowest band
     plan = Plan(proposal.department, [], None, "", makes_file=True, uses_numbers=True, persons=persons)
     found = ([_file(plan, day)] if "file" in planned else []) + ([_assessment(plan)] if uses_numbers else [])
-    return [one for one in found if modules.is_on(STARTS[one.code][2])]
+    return [one for one in found if features.is_on(STARTS[one.code][2])]
 
 
 def reviewed_procedures(proposal: Proposal, records: Sequence[RecordVersion], user: User) -> list[Procedure]:
@@ -257,9 +257,9 @@ def _assessment(plan: Plan) -> Procedure:
         return procedure("assessment", False, "個人番号（マイナンバー）を取り扱いません。")
     if plan.persons.lowest is None:
         return procedure("assessment", None, "評価の要否は、事務の対象人数によって決まります。")
-    least = protection.duty(plan.persons.lowest, 0, had_accident=False)
+    least = assessment_rules.duty(plan.persons.lowest, 0, had_accident=False)
     source = f"対象人数が{plan.persons.label}（特定個人情報保護評価に関する{least.article}）"
-    if least.level is protection.Level.NONE:
+    if least.level is assessment_rules.AssessmentLevel.NONE:
         return procedure("assessment", False, f"{source}のため、評価の義務はありません。人数は事務全体で数えます。")
     reason = f"{source}のため、少なくとも{least.level.label}が必要です。評価の種類は、しきい値判断で確定します。"
     return procedure("assessment", True, f"{reason}評価済みの事務は、評価書の変更の要否を確認してください。")

@@ -3,7 +3,7 @@
 import re
 from datetime import timedelta
 
-from registry.records.interview.script import questions
+from registry.records.interview.question_definitions import questions
 from registry.records.models import RecordVersion
 from registry.records.partners.names import partner_key
 from registry.records.sheets.kinds import kind_of

@@ -7,7 +7,7 @@ from django.urls import reverse
 from nerima_core.common.municipality import localize
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.web.steps import Button, Step, StepLink
 from registry.activities.models import ActivityVersion
 from registry.activities.services import REQUIRED_TO_SUBMIT
 from registry.filing.states import UNDECIDED, ActivityStatus
@@ -45,8 +45,8 @@ def _steps(proposal: Proposal, group: Unlinked, user: User, may: set[str]) -> It
         yield Step(TITLE, note=f"「{group.name}」は未登録です。所管課が業務登録を作成します。", button=button)
 
 
-def _page(version: ActivityVersion) -> Link:
-    return Link("登録内容を確認", reverse("view_activity", args=[version.activity_id]))
+def _page(version: ActivityVersion) -> StepLink:
+    return StepLink("登録内容を確認", reverse("view_activity", args=[version.activity_id]))
 
 
 def _under_way(version: ActivityVersion, user: User, is_own: bool) -> Step:

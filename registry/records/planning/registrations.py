@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.text import name_key
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.activities.models import Activity, ActivityVersion
 from registry.filing.states import UNDECIDED, ActivityStatus

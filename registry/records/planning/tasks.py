@@ -2,7 +2,7 @@
 
 from django.db.models import QuerySet
 
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Priority, Task, register
 from nerima_core.web.tasks.sources import RETURNED_FIRST
@@ -29,7 +29,7 @@ class UnregisteredProposals(Proposals):
         return Proposal.objects.filter(awaits_department(self.day), ~awaits_office(self.day))
 
     def task(self, row: Proposal) -> Task:
-        if "file" in row.further_procedures and modules.is_on("files"):
+        if "file" in row.further_procedures and features.is_on("files"):
             return self.line(row, detail=f"{row.owner.full_name}　個人情報ファイルも、業務と併せて登録します。")
         return self.line(row)
 

@@ -7,7 +7,7 @@ from django.apps import apps
 from django.db.migrations.recorder import MigrationRecorder
 from django.db.models import Min
 
-from nerima_core.history.past import tables_at
+from nerima_core.history.point_in_time import tables_at
 from nerima_core.organization.models import Department, User
 from registry.records.models import Proposal
 from registry.records.proposals.filing import Filing, filing

@@ -7,7 +7,7 @@ from datetime import date
 from django.template.loader import render_to_string
 
 from nerima_core.common.wareki import format_date
-from nerima_core.printing.prose.setting import pieces
+from nerima_core.printing.prose.typesetting import pieces
 from registry.records.models import Proposal, RecordVersion
 from registry.records.papers.changed_sheets import reason_of
 from registry.records.papers.composing import Composed, ComposedSection, number_of

@@ -8,13 +8,13 @@ from typing import Any
 from django.db.models import Model
 from django.utils import timezone
 
-from nerima_core.common.rows import RowsField
+from nerima_core.common.row_fields import RowsField
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.printing import output, pdf, sheets
 from registry.filing.sheets.entry_sheet import RowTable
-from registry.records.importing.services import completing
+from registry.records.importing.services import completion
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal, RecordVersion
 from registry.records.papers.layouts import headings_of
 from registry.records.register.superseded import current_version, version_before
@@ -64,7 +64,7 @@ def cards(user: User, records: Iterable[RecordVersion]) -> list[Card]:
             record=record,
             kind=kind_of(record),
             number=number,
-            missing=completing.missing_labels(record) if record.is_migrated else missing_labels(record),
+            missing=completion.missing_labels(record) if record.is_migrated else missing_labels(record),
             in_force=record.in_force(today),
             facts=facts(record),
             remarks=remarks(record),

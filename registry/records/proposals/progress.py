@@ -9,10 +9,10 @@ from django.utils import timezone
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import SKIPPED
-from nerima_core.web.steps import Button, Link, Step
+from nerima_core.web.steps import Button, Step, StepLink
 from registry.filing.sheets.lines import PlacedComment
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.services import contracts
@@ -83,7 +83,7 @@ def hand_on_url(user: User, proposal: Proposal, records: Sequence[RecordVersion]
     return reverse("submit_proposal" if "edit_proposal" in actions else "view_proposal", args=[proposal.pk])
 
 
-class Progress:
+class ProposalProgress:
     """The steps of one proposal as one user sees them; `actions` and `registrations` are that user's too."""
 
     def __init__(
@@ -134,8 +134,8 @@ class Progress:
     def _button(self, action: str, label: str) -> Button | None:
         return Button(label, self._url(action)) if action in self.actions else None
 
-    def _links(self, **labels: str) -> list[Link]:
-        return [Link(label, self._url(action)) for action, label in labels.items() if action in self.actions]
+    def _links(self, **labels: str) -> list[StepLink]:
+        return [StepLink(label, self._url(action)) for action, label in labels.items() if action in self.actions]
 
     def _sheets(self) -> Iterator[Step]:
         if not self.cards:
@@ -194,7 +194,7 @@ class Progress:
             return Step("承認依頼", done=True)
         if not self.cards or any(card.missing for card in self.cards):
             return Step("承認依頼", note="記録票の必須項目をすべて入力すると依頼できます。")
-        checks = [Link("提出前の点検", self._url("proposal_checks"))]
+        checks = [StepLink("提出前の点検", self._url("proposal_checks"))]
         if button := self._button("request_approval", HANDING_ON["request_approval"]):
             return Step("承認依頼", note="内容を確認して、課長に承認を依頼します。", links=checks, button=button)
         if button := self._button("submit_proposal", HANDING_ON["submit_proposal"]):
@@ -264,7 +264,7 @@ class Progress:
             links += self._links(ask_inquiry="照会") if "accept_proposal" in self.actions else []
             return Step(title, note="提供課の確認後に受理できます。", links=links)
         note = localize("情報公開課が内容を審査し、手続区分（届出、審議会への報告など）を決めます。")
-        note = note if modules.is_on("decide_proposal") else "受理すると、記録票が台帳に登録されます。"
+        note = note if features.is_on("decide_proposal") else "受理すると、記録票が台帳に登録されます。"
         return Step(title, note=note, links=links, button=self._button("accept_proposal", "受理"))
 
     def _requested_paper(self) -> Iterator[Step]:
@@ -301,7 +301,7 @@ class Progress:
 
     def _council(self) -> Iterator[Step]:
         routes = {record.route for record in self.records}
-        if not (modules.is_on("decide_proposal") or routes & {Route.CONSULTATION, Route.REPORT}):
+        if not (features.is_on("decide_proposal") or routes & {Route.CONSULTATION, Route.REPORT}):
             return
         waits = any(step.is_open for step in self.registrations)
         if self.status not in FINAL or self.status == Status.SUBMITTED:
@@ -375,4 +375,4 @@ class Progress:
         url = reverse("record_contract", args=[kind_of(record), record.pk], query={"stage": "end"})
         if is_near:
             return Step(title, optional=True, note=note, button=Button("証明書を登録", url))
-        return Step(title, optional=True, note=note, links=[Link("証明書を登録", url)])
+        return Step(title, optional=True, note=note, links=[StepLink("証明書を登録", url)])

@@ -18,8 +18,8 @@ from nerima_core.organization.charge_holders import staffed, unstaffed
 from nerima_core.organization.models import Assignment, Department, Role
 from nerima_core.organization.models.users import in_service
 from nerima_core.web.tasks import Calendar, Drafts, Due, Priority, Task, TaskSource, register
-from nerima_core.web.tasks.arrivals import local_day
-from nerima_core.web.tasks.unattended import awaiting_account
+from nerima_core.web.tasks.fallback_assignees import awaiting_account
+from nerima_core.web.tasks.start_dates import local_day
 from registry.records import models
 from registry.records.models import Confirmation, Inquiry, Proposal
 from registry.records.models.proposals import ProposalQuerySet

@@ -3,7 +3,7 @@
 from django.db import transaction
 
 from nerima_core.common import wareki
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.paper_approvals import SKIPPED
 from registry.records.models import Proposal
 

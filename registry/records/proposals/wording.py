@@ -4,7 +4,7 @@ import re
 
 from nerima_core.common import municipality
 from nerima_core.common.business_number import with_example
-from nerima_core.printing.rewording import MODEL_WARD
+from nerima_core.printing.layout_localization import MODEL_WARD
 
 # Articles of the model ward's former ordinance: the number in 「旧条例第17条」.
 _ARTICLES = re.compile(r"(?<=旧条例)第\d+条")

@@ -2,11 +2,11 @@
 
 from collections.abc import Collection, Iterator, Sequence
 
-from nerima_core.common.rows import RowsField
-from nerima_core.history.stories import Chapter
+from nerima_core.common.row_fields import RowsField
+from nerima_core.history.record_history import Chapter
 from registry.filing.sheets.entry_sheet import EntrySheet
 from registry.filing.sheets.lines import SheetLine
-from registry.records.interview import stored
+from registry.records.interview import stored_answers
 from registry.records.interview.cells import all_questions, question_of
 from registry.records.models import RecordVersion
 from registry.records.proposals.presenting import row_tables
@@ -51,7 +51,7 @@ def _fields(record: RecordVersion, printed: dict[str, str], confirm_url: str) ->
 def _choices(record: RecordVersion, printed: Collection[str]) -> Iterator[SheetLine]:
     """A choice that writes a sentence is read in that sentence's field. One that is 未確認 writes none."""
     for question in all_questions(record):
-        is_known = stored.UNKNOWN.isdisjoint(question.answer(record))
+        is_known = stored_answers.UNKNOWN.isdisjoint(question.answer(record))
         is_written = is_known and (question.cell in printed or question.target(record))
         if question.choices and not (is_written or question.per_filing) and (words := question.words(record)):
             yield SheetLine(question.key, question.label, words)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from difflib import SequenceMatcher
 
-from nerima_core.history.changes import Change, Entry
+from nerima_core.history.changes import Change, HistoryEntry
 
 WIDE = "\u3000"
 TITLE = "標題"
@@ -24,7 +24,7 @@ class Erratum:
     who: str
 
 
-def errata(entries: Iterable[Entry], labels: Collection[str]) -> list[Erratum]:
+def errata(entries: Iterable[HistoryEntry], labels: Collection[str]) -> list[Erratum]:
     """正誤 of a record: the corrections of the boxes `labels` in its trail, newest first."""
     return [
         _erratum(entry, change, change.label)
@@ -35,7 +35,7 @@ def errata(entries: Iterable[Entry], labels: Collection[str]) -> list[Erratum]:
     ]
 
 
-def paper_errata(entries: Iterable[Entry]) -> list[Erratum]:
+def paper_errata(entries: Iterable[HistoryEntry]) -> list[Erratum]:
     """正誤 of a paper: the same, from the trail of the paper and its sections, each under its heading."""
     found = []
     for entry in entries:
@@ -48,7 +48,7 @@ def paper_errata(entries: Iterable[Entry]) -> list[Erratum]:
     return found
 
 
-def _erratum(entry: Entry, change: Change, field: str) -> Erratum:
+def _erratum(entry: HistoryEntry, change: Change, field: str) -> Erratum:
     wrong, right = excerpt(change.before, change.after)
     who = f"{entry.actor_department}{WIDE}{entry.actor_name}".strip()
     return Erratum(field, wrong, right, entry.reason, entry.when, who)

@@ -5,7 +5,7 @@ from django.db.models import Exists, OuterRef, Q, Subquery
 from nerima_core.organization.models import Department, Succession
 from registry.activities.models import ActivityVersion
 from registry.records.models import Partner
-from registry.records.register.present_names import business_fields
+from registry.records.register.current_names import business_fields
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, RecordKind
 
 

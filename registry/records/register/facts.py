@@ -1,4 +1,4 @@
-"""The facts that a sheet was made from, compared with those that hold on its first day (`history.facts`).
+"""The facts that a sheet was made from, compared with those that hold on its first day (`history.fact_snapshots`).
 
 No snapshot is stored: the audit trail shows when each field was written, and what its source said until then. A field
 is outdated when it holds such a value and the source now gives another. Any other text is a person's, and stays.
@@ -16,7 +16,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common.text import name_key
-from nerima_core.history import facts
+from nerima_core.history import fact_snapshots
 from nerima_core.organization.models import Department, Succession
 from nerima_core.organization.models.departments import NAMED_WITH_SECTION
 from nerima_core.organization.models.walking import reached
@@ -24,11 +24,11 @@ from registry.activities.models import ActivityVersion
 from registry.records.models import Partner, RecordVersion
 from registry.records.models.partners import address_on, name_on
 from registry.records.models.parts import WithPartner
-from registry.records.partners.changes import partner_fields
 from registry.records.partners.names import partner_key, partner_named
-from registry.records.register.present_names import business_fields
+from registry.records.partners.replacements import partner_fields
+from registry.records.register.current_names import business_fields
 from registry.records.register.services.revisions import OWN_FIELDS
-from registry.records.register.trails import Trail
+from registry.records.register.table_history import Trail
 from registry.records.sheets.kinds import kind_of, sheet_name
 from registry.records.sheets.kinds.base import NAMES
 from registry.records.sheets.stale import in_words_of
@@ -61,12 +61,13 @@ def outdated(sheets: Sequence[RecordVersion], day: date, moment: datetime = NOW)
     return found
 
 
-def changes(sheet: RecordVersion, values: Values) -> list[facts.ChangedFact]:
+def changes(sheet: RecordVersion, values: Values) -> list[fact_snapshots.ChangedFact]:
     """What `outdated` found, in words and in the order of the sheet."""
     kind, shown = kind_of(sheet), in_words_of(sheet)
     names = [name for name in kind.editable if name in values]
     return [
-        facts.ChangedFact(kind.label_of(one), shown(one, getattr(sheet, one)), shown(one, values[one])) for one in names
+        fact_snapshots.ChangedFact(kind.label_of(one), shown(one, getattr(sheet, one)), shown(one, values[one]))
+        for one in names
     ]
 
 
@@ -87,7 +88,9 @@ def require_current(sheets: Sequence[RecordVersion]) -> None:
     for sheet in (one for one in sheets if one.valid_from is None):
         if found := changes(sheet, outdated([sheet], timezone.localdate())[0]):
             url = reverse("refresh_record", args=[kind_of(sheet), sheet.pk])
-            raise facts.FactsChanged(found, f"{sheet_name(sheet)}の「{facts.REFRESH}」を押してください。", url)
+            raise fact_snapshots.FactsChanged(
+                found, f"{sheet_name(sheet)}の「{fact_snapshots.REFRESH}」を押してください。", url
+            )
 
 
 def retitled(title: object, old: object, new: object) -> str:

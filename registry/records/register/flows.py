@@ -14,9 +14,9 @@ from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.memo import Memo
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization.models import Department, DepartmentKind
-from registry.records.register.holders import holder_on, provider_on
+from registry.records.register.responsible_departments import holder_on, provider_on
 from registry.records.review.checks.words import NO_ITEMS
 from registry.records.search import VERSIONS
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
@@ -65,7 +65,7 @@ class Flow:
         return f"{reverse(self.kind.list_page)}?{urlencode({'as_of': format_date(day, 'short'), **sides})}"
 
 
-_MEMO: Memo[list[Flow]] = Memo()
+_MEMO: ResultCache[list[Flow]] = ResultCache()
 
 
 def with_sides(rows: QuerySet, day: date) -> QuerySet:

@@ -20,7 +20,7 @@ from nerima_core.search.versioned import precedence
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.proposals import PROPOSAL_OWNER
 from registry.records.models.record_versions import OWNER
-from registry.records.register.holders import holder_on
+from registry.records.register.responsible_departments import holder_on
 from registry.records.sheets.kinds import KINDS
 
 PROPOSAL = "proposal"

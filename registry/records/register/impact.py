@@ -27,8 +27,8 @@ from registry.activities.impact import (
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, RecordVersion
 from registry.records.partners.names import partner_key
 from registry.records.partners.periods import Sheet, handover_of
-from registry.records.register.holders import with_holders
-from registry.records.register.present_names import related_name_keys
+from registry.records.register.current_names import related_name_keys
+from registry.records.register.responsible_departments import with_holders
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
 
 PROVIDED = Group(

@@ -7,8 +7,8 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.http import QueryDict
 
-from nerima_core.common.text import row_number
-from nerima_core.common.views import url_with
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import query_string_with
 from nerima_core.organization.models import Department
 from registry.activities.models import Activity
 from registry.records.models import OutOfPurposeUseVersion
@@ -49,7 +49,7 @@ def narrowed(rows: QuerySet, asked: QueryDict, day: date) -> tuple[QuerySet, dic
     for _, _, condition in conditions:
         rows = rows.filter(condition)
     others = [(names, words) for names, words, _ in conditions]
-    urls = [url_with(asked, **dict.fromkeys(names, "")) for names, _ in others]
+    urls = [query_string_with(asked, **dict.fromkeys(names, "")) for names, _ in others]
     chips = [{"label": words, "url": url, "pressed": True} for (_, words), url in zip(others, urls, strict=True)]
     kept = [name for names, _ in others for name in names if name in asked]
     return rows, {"filters": chips, "keep": [(name, asked[name]) for name in kept]}
@@ -76,5 +76,5 @@ def _conditions(model: type, asked: QueryDict) -> Iterator[tuple[tuple[str, ...]
 
 
 def _row(model: Any, key: str) -> Any:
-    number = row_number(key)
+    number = parse_pk(key)
     return None if number is None else model.objects.filter(pk=number).first()

@@ -6,12 +6,12 @@ from django.db.models import Q
 from django.utils import timezone
 
 from nerima_core.common.wareki import BLANK, PartialDate
-from nerima_core.history.writing import Write
+from nerima_core.history.write_context import WriteContext
 from nerima_core.printing import sheets
-from registry.filing.procedure.version_writes import store
+from registry.filing.procedure.version_writes import validate_and_save
 from registry.records.models import RecordVersion
 from registry.records.models.parts import ChangeKind, WithPeriod
-from registry.records.partners.changes import changes_partner
+from registry.records.partners.replacements import changes_partner
 from registry.records.sheets.kinds import kind_of
 from registry.records.sheets.values import has_change_line
 
@@ -22,13 +22,13 @@ def follow_period(change: RecordVersion) -> None:
         change.period_began = _running_start(change, change.period_from or change.continues_from)
 
 
-def carry_period(record: RecordVersion, write: Write) -> None:
+def carry_period(record: RecordVersion, write: WriteContext) -> None:
     """Give the later changes within its period the first day that `record` has now."""
     if not isinstance(record, WithPeriod):
         return
     for change in kind_of(record).model.objects.filter(Q(replaces=record), ~Q(period_began__start="")):
         if change.serializable_value("period_began") != record.first_day:
-            carry_period(store(change, write, period_began=record.first_day), write)
+            carry_period(validate_and_save(change, write, period_began=record.first_day), write)
 
 
 def _running_start(change: RecordVersion, own_day: PartialDate) -> PartialDate:

@@ -9,7 +9,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 
 from nerima_core.common.wareki import format_date
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Calendar, Due, Task, TaskSource, register
 from registry.records.contracts import yearly_contracts
@@ -57,7 +57,7 @@ class Endings(TaskSource):
         return asked if self.counted_in and asked.is_on() and asked.is_offered() else None
 
     def is_on(self) -> bool:
-        return modules.is_on(self.kind.code)
+        return features.is_on(self.kind.code)
 
     def probe_options(self) -> dict[str, Hashable]:
         # Not `_within`: the memo of the tasks must see that one read the setting.
@@ -75,7 +75,7 @@ class Endings(TaskSource):
 
     def _is_in_renewal(self) -> Q:
         """A department answers for its yearly contracts and their links in one table, which is one task."""
-        if not (self.counted_in and self.kind in (OUTSOURCING, LINKAGE) and modules.is_on("renew_contracts")):
+        if not (self.counted_in and self.kind in (OUTSOURCING, LINKAGE) and features.is_on("renew_contracts")):
             return Q(pk__in=[])
         is_renewed = yearly_contracts.runs_out_for_renewal(self.day)
         if self.kind is OUTSOURCING:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from django.forms import BaseForm
 
-from nerima_core.common.boxes import text_in
+from nerima_core.common.field_values import text_in
 from registry.filing.sheets.comment_base import CommentState
 from registry.records.models import Paper, Proposal, ReviewComment
 from registry.records.papers.forms.papers import PaperForm

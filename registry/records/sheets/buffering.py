@@ -8,15 +8,15 @@ from django.http import QueryDict
 from django.urls import reverse
 
 from nerima_core.organization.models import User
-from nerima_core.signin import row_buffers
-from nerima_core.signin.row_buffers import Kind, RowBuffer
+from nerima_core.signin import form_buffers
+from nerima_core.signin.form_buffers import BufferKind, RowBuffer
 from registry.records.models import Paper, RecordVersion
 from registry.records.sheets.kinds import kind_of, sheet_name
 
 
 def find(user: User, record: RecordVersion | Paper) -> RowBuffer | None:
     """What `user` typed into `record` and did not save, else the newest of those whose work they took over; or None."""
-    buffers = row_buffers.find(Kind.SHEET, user.writer_ids_today, [_target(record)])
+    buffers = form_buffers.find(BufferKind.SHEET, user.writer_ids_today, [_target(record)])
     return max(buffers, key=lambda buffer: (buffer.user_id == user.pk, buffer.saved_at), default=None)
 
 
@@ -26,7 +26,7 @@ def keep(user: User, record: RecordVersion | Paper, typed: QueryDict, *, names: 
     The form's `lock` is among them, so a save from the buffer notices a newer one.
     """
     fields = {name: typed.getlist(name) for name in names if name in typed}
-    row_buffers.keep(Kind.SHEET, user.pk, _target(record), fields, at=at)
+    form_buffers.keep(BufferKind.SHEET, user.pk, _target(record), fields, at=at)
 
 
 @dataclass(frozen=True)
@@ -46,7 +46,9 @@ class Unsaved:
 def unsaved(user: User, rows: Iterable[RecordVersion | Paper]) -> list[Unsaved]:
     """書きかけのある記録票と資料: those of `rows` into which `user` typed something and did not save it."""
     targets = {_target(row): row for row in rows}
-    times = {buffer.name: buffer.saved_at for buffer in row_buffers.find(Kind.SHEET, user.writer_ids_today, targets)}
+    times = {
+        buffer.name: buffer.saved_at for buffer in form_buffers.find(BufferKind.SHEET, user.writer_ids_today, targets)
+    }
     return [Unsaved(row, _url(row), times[target]) for target, row in targets.items() if target in times]
 
 
@@ -58,7 +60,7 @@ def _url(row: RecordVersion | Paper) -> str:
 
 def forget(user: User, record: RecordVersion | Paper) -> None:
     """What was buffered is saved, or not wanted."""
-    row_buffers.forget(Kind.SHEET, user.writer_ids_today, _target(record))
+    form_buffers.forget(BufferKind.SHEET, user.writer_ids_today, _target(record))
 
 
 def as_form_data(buffer: RowBuffer) -> QueryDict:

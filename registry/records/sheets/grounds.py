@@ -8,7 +8,7 @@ from django.db.models import TextChoices
 from nerima_core.printing.cells import Values
 from registry.records.models import ActGround
 from registry.records.models.grounds import CURRENT_GROUNDS, NEED_LAW, NEED_REASON, MedicalGround
-from registry.records.sheets.brackets import shows_bracket
+from registry.records.sheets.council_reference import shows_bracket
 from registry.records.sheets.legal_grounds import open_families, ticked_families
 from registry.records.states import Status
 

@@ -6,8 +6,8 @@ from typing import Any
 
 from django.utils.html import escape
 
-from nerima_core.printing.cells import Filler, Row, Values
-from registry.records.sheets.brackets import shows_bracket
+from nerima_core.printing.cells import Filler, PrintedRow, Values
+from registry.records.sheets.council_reference import shows_bracket
 
 CODE = "linkage-record"
 TEMPLATE = "records/_sheet_record.html"
@@ -54,7 +54,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     return {"sheet": form.heading(), "end": values.get("end", ""), "rows": rows}
 
 
-def _with_partner_start(row: Row, day: object) -> Row:
+def _with_partner_start(row: PrintedRow, day: object) -> PrintedRow:
     if not day:
         return row
     return replace(row, content=[*row.content, escape(f"（この相手方との結合は、{day}から）")])

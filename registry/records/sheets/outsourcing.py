@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from nerima_core.printing.cells import Values
-from registry.records.sheets.brackets import shows_bracket
+from registry.records.sheets.council_reference import shows_bracket
 from registry.records.sheets.subcontracts import with_consent_labels
 from registry.records.sheets.values import line_above, period_form
 

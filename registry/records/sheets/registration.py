@@ -6,10 +6,10 @@ from typing import Any
 
 from nerima_core.exchange import batches
 from nerima_core.exchange.batches import Batch
-from nerima_core.printing import standing
+from nerima_core.printing import status_mark
 from nerima_core.printing.sheets import Sheet, register
 from registry.records.models import RecordVersion
-from registry.records.register.holders import transfer_mark
+from registry.records.register.responsible_departments import transfer_mark
 from registry.records.sheets import linkage, out_of_purpose, outsourcing, provision
 from registry.records.sheets.kinds import KINDS, kind_of
 from registry.records.sheets.values import linkage_values, out_of_purpose_values, outsourcing_values, provision_values
@@ -23,17 +23,17 @@ def _standing(record: RecordVersion, day: date) -> str:
     that it names itself, unless a result was undone.
     """
     if record.is_called_off:
-        return standing.mark(record, day, f"{record.event}の取りやめ")
+        return status_mark.mark(record, day, f"{record.event}の取りやめ")
     if not record.has_effect and record.status in WAITING:
         is_undone = record.history.filter(action="undo_decision").exists()
-        return standing.mark(record, day, "結果の取消し") if is_undone else ""
+        return status_mark.mark(record, day, "結果の取消し") if is_undone else ""
     if not record.has_effect:
-        return standing.mark(record, day, record.get_status_display())
+        return status_mark.mark(record, day, record.get_status_display())
     is_over = record.valid_to is not None and record.valid_to <= day
     if record.status in WAITING and is_over and record.valid_to == kind_of(record).period(record)[1]:
         return ""
     cause = "効力発生前に変更" if record.is_superseded else "同意の撤回"
-    return "" if record.is_end else standing.mark(record, day, cause) or transfer_mark(record, day)
+    return "" if record.is_end else status_mark.mark(record, day, cause) or transfer_mark(record, day)
 
 
 # The module of each kind's sheet, and what turns a version into its texts.

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from nerima_core.common.rows import RowsField
+from nerima_core.common.row_fields import RowsField
 from nerima_core.history import conflicts
 from nerima_core.history.conflicts import Shown
 from registry.records.models import RecordVersion

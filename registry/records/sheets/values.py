@@ -4,11 +4,11 @@ import re
 from collections.abc import Mapping
 from typing import Any, cast
 
-from nerima_core.common.rows import date_in
+from nerima_core.common.row_fields import date_in
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.printing.cells import Filler, Values
 from registry.records.contracts.subcontract_consents import copied_consents
-from registry.records.interview.script import in_cell
+from registry.records.interview.question_definitions import in_cell
 from registry.records.models import (
     LinkageVersion,
     OutOfPurposeUseVersion,
@@ -18,7 +18,7 @@ from registry.records.models import (
 )
 from registry.records.models.parts import SUBCONTRACTS, WithPartner, WithPeriod
 from registry.records.partners.periods import Sheet, handover_of
-from registry.records.sheets.brackets import bracket_values
+from registry.records.sheets.council_reference import bracket_values
 from registry.records.sheets.grounds import ground_texts
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, is_judged_by_act, kind_of
 from registry.records.sheets.legal_grounds import foreign_article

@@ -12,9 +12,9 @@ from django.utils import timezone
 
 from nerima_core.common import fiscal_year
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.wareki import format_date
-from nerima_core.web.forms import StepForm, day_box, text_box
+from nerima_core.web.forms import StepForm, date_field, textarea_field
 from registry.records.models import Survey, SurveyRow, SurveySheet
 from registry.records.models.surveys import MOST_PERSONS, MOST_TIMES
 from registry.records.surveys import surveys
@@ -41,7 +41,7 @@ class RefreshSurveyForm(StepForm):
         super().__init__(**kwargs)
         if survey.due_on < today and surveys.has_new_records(survey):
             passed = f"回答期限（{format_date(survey.due_on)}）を過ぎています。未提出のすべての課に適用します。"
-            self.fields["due_on"] = day_box("新しい回答期限", help_text=passed)
+            self.fields["due_on"] = date_field("新しい回答期限", help_text=passed)
 
 
 class CountField(forms.IntegerField):
@@ -60,11 +60,11 @@ class CountField(forms.IntegerField):
         return super().to_python(text.removesuffix(self.unit).replace(",", "").strip())
 
 
-class OpenSurveyForm(WardForm):
+class OpenSurveyForm(ProjectForm):
     """状況調査の開始."""
 
     year = forms.TypedChoiceField(label="年度", coerce=int)
-    due_on = day_box("回答期限")
+    due_on = date_field("回答期限")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -88,7 +88,7 @@ class RowLine:
     lock: BoundField
 
 
-class AnswerSurveyForm(WardForm):
+class AnswerSurveyForm(ProjectForm):
     """状況調査の回答: the boxes of the rows of one page, named 「persons_12」 after the row."""
 
     def __init__(self, *args: Any, sheet: SurveySheet, rows: Iterable[SurveyRow], **kwargs: Any) -> None:
@@ -154,4 +154,4 @@ def _boxes(row: SurveyRow) -> dict[str, forms.Field]:
 class ReturnSurveyForm(StepForm):
     """状況調査票の返却."""
 
-    reason = text_box("理由", rows=4)
+    reason = textarea_field("理由", rows=4)

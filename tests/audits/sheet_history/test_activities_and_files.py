@@ -7,13 +7,13 @@ import pytest
 from django.utils import timezone
 
 from nerima_core.exchange.lives import Entry, Life
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.activities import corrections
 from registry.activities import services as activities
 from registry.activities.collecting import FormEntry, edit_collecting_forms
-from registry.activities.copies import queries
-from registry.activities.copies.jobs import finish_without_job
-from registry.activities.copies.services import undo_entry_update, update_entries
+from registry.activities.entry_updates import queries
+from registry.activities.entry_updates.jobs import finish_without_job
+from registry.activities.entry_updates.services import undo_entry_update, update_entries
 from registry.activities.migrating import ActivityWriter
 from registry.activities.transfers.services import complete_due_transfers, transfer_activity
 from registry.activity_filing.comment_services import reply_to_comment

@@ -9,8 +9,8 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from nerima_core.common.fields import typed_date
-from nerima_core.history.writing import SYSTEM, request_id
+from nerima_core.common.fields import parse_date_input
+from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.organization.models import Role
 from nerima_core.organization.paper_approvals import PaperApproval
 from oversight.audits.services.trail_checks import check_trail
@@ -21,8 +21,8 @@ from registry.filing.plan_changes import services as plans
 from registry.filing.timeline import Plan
 from registry.records.contracts.services import renewals
 from registry.records.contracts.services.contracts import record_contract
+from registry.records.filings.question_groups import day_field
 from registry.records.filings.services import reply_to_comment
-from registry.records.filings.topics import day_field
 from registry.records.interview.cells import cell_of
 from registry.records.proposals.services import drafting, settling, steps
 from registry.records.register.services import amending
@@ -280,7 +280,8 @@ def test_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
     last = date(2027, 3, 31)
     filled = {"work": "封入", "items": "氏名", "protection": "特記事項", "responsible": "収納課長"}
     same, grown, ended = (
-        contracts.contract(ward.department, subject, last, end=typed_date("R9.3.31"), **filled) for subject in "甲乙丙"
+        contracts.contract(ward.department, subject, last, end=parse_date_input("R9.3.31"), **filled)
+        for subject in "甲乙丙"
     )
     year = (date(2027, 4, 1), date(2028, 3, 31))
     marks = {
@@ -323,13 +324,13 @@ def test_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
 
 def test_a_late_entry_on_the_version_before_names_that_version(ward, travel):
     travel(date(2027, 1, 12))
-    former = contracts.contract(ward.department, "封入", date(2027, 3, 31), end=typed_date("R9.3.31"))
+    former = contracts.contract(ward.department, "封入", date(2027, 3, 31), end=parse_date_input("R9.3.31"))
     marks = {former.pk: renewals.Mark("renew", "", date(2027, 4, 1), date(2028, 3, 31))}
     batch = renewals.renew_contracts(ward.department, marks=marks, lock=0, actor=ward.clerk)
     approve_as_shown(renewals.request_renewal(batch, actor=ward.clerk), actor=ward.head)
     travel(date(2027, 4, 9))
     former.refresh_from_db()
-    values = {"return_certificate_on": typed_date("R9.4.2")}
+    values = {"return_certificate_on": parse_date_input("R9.4.2")}
     record_contract(former, values=values, lock=former.lock, actor=ward.clerk)
 
     page = history_of(former.replaced_by.get(), ward.auditor)

@@ -7,7 +7,7 @@ import zipfile
 from docx import Document
 from openpyxl import Workbook
 
-from nerima_core.common.tables.writing import xlsx_bytes
+from nerima_core.common.tables.writer import xlsx_bytes
 
 
 def book(*rows, more_sheets=(), formats=None) -> bytes:

@@ -9,8 +9,8 @@ import pytest
 
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.budget import Budget, OverBudget
-from nerima_core.common.tables.reading import is_short, read_book
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.reader import is_short, read_book
 from tests.common.tables.books import MAIN, docx, docx_row, ods, ods_row, repacked, xls, xlsx, xlsx_row
 from tests.exported import read_table
 

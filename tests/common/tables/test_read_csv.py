@@ -2,9 +2,9 @@
 
 import pytest
 
-from nerima_core.common.tables.characters import odd_characters
-from nerima_core.common.tables.reading import read_book
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.cp932 import odd_characters
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.reader import read_book
 from tests.exported import Row, read_table
 
 HEADER = "業務登録番号,業務の名称"

@@ -8,8 +8,8 @@ import pytest
 from openpyxl.worksheet.formula import ArrayFormula
 
 from nerima_core.common.tables import limits
-from nerima_core.common.tables.reading import read_book
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.reader import read_book
 from nerima_core.common.wareki import parse
 from tests.common.tables.books import book, repacked, with_sheet, zipped
 from tests.exported import Row, read_table

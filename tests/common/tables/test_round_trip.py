@@ -4,9 +4,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from nerima_core.common.tables.characters import GETA, cp932_form, in_cp932, same_text
-from nerima_core.common.tables.guards import guard, guard_typed, unguard
-from nerima_core.common.tables.writing import csv_bytes, xlsx_bytes
+from nerima_core.common.tables.cp932 import GETA, cp932_form, in_cp932, same_text
+from nerima_core.common.tables.formula_escaping import guard, guard_typed, unguard
+from nerima_core.common.tables.writer import csv_bytes, xlsx_bytes
 from tests.exported import read_table
 
 COLUMNS = ["業務登録番号", "業務の名称", "=備考"]

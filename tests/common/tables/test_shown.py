@@ -6,11 +6,11 @@ from datetime import date
 import pytest
 from openpyxl.utils.datetime import WINDOWS_EPOCH, to_excel
 
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.number_formats import BUILT_IN, is_unread, shown_number, shown_text
-from nerima_core.common.tables.reading import read_book
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.common.tables.sheets import Aside, Merge
-from nerima_core.common.tables.sheets import AsideKind as Kind
+from nerima_core.common.tables.reader import read_book
+from nerima_core.common.tables.sheets import Merge, NonCellContent
+from nerima_core.common.tables.sheets import NonCellKind as Kind
 from tests.common.tables.books import MAIN, WORD, book, docx, docx_row, repacked, xls, xlsx, xlsx_row, zipped
 
 DAY = to_excel(date(2024, 5, 1))
@@ -75,7 +75,7 @@ def test_a_number_is_what_its_format_shows(value, code, shown):
 def test_a_format_that_is_not_understood_marks_its_cell_and_is_not_passed_on(code):
     sheet = sheet_of("a.xlsx", book([DAY], formats={"A1": code}))
     assert cells(sheet)[0][0].startswith(("45413", "2024-05-01"))
-    assert sheet.asides == [Aside(Kind.FORMAT, code, 1, 0)]
+    assert sheet.asides == [NonCellContent(Kind.FORMAT, code, 1, 0)]
 
 
 @pytest.mark.parametrize(
@@ -115,13 +115,16 @@ def test_a_raised_run_is_never_run_into_its_number(up, shown, unread):
         "a.xls": f"<table><tr><td>850<sup>{up}</sup></table>".encode(),
     }.items():
         sheet = sheet_of(name, content)
-        assert (cells(sheet), sheet.asides) == ([[shown]], [Aside(Kind.RAISED, one, 1, 0) for one in unread]), name
+        assert (cells(sheet), sheet.asides) == (
+            [[shown]],
+            [NonCellContent(Kind.RAISED, one, 1, 0) for one in unread],
+        ), name
 
 
 def test_a_text_takes_its_format_and_a_hidden_value_is_set_aside():
     assert shown_text("収納", '#,##0_);(#,##0);"-";_(@_)') == "収納"
     sheet = sheet_of("a.xlsx", book(["収納", "控え", 120], formats={"A1": '@"課"', "B1": ";;;", "C1": '0"名分"'}))
-    assert (cells(sheet), sheet.asides) == ([["収納課", "", "120名分"]], [Aside(Kind.HIDDEN, "控え", 1, 1)])
+    assert (cells(sheet), sheet.asides) == ([["収納課", "", "120名分"]], [NonCellContent(Kind.HIDDEN, "控え", 1, 1)])
 
 
 def test_a_symbol_font_and_a_cell_that_is_a_check_box_show_boxes():
@@ -165,7 +168,7 @@ def test_what_floats_above_an_xlsx_is_read():
     )
     sheet = sheet_of("a.xlsx", content)
     assert cells(sheet) == [["記録項目", "■氏名　□病歴", "", "", ""], ["要配慮", "■有　□無"], ["", "■文書"]]
-    assert sheet.asides == [Aside(Kind.TEXT_BOX, "廃止予定", 2, 3), Aside(Kind.NOTE, "要確認", 2, 0)]
+    assert sheet.asides == [NonCellContent(Kind.TEXT_BOX, "廃止予定", 2, 3), NonCellContent(Kind.NOTE, "要確認", 2, 0)]
     assert sheet.hidden_columns == {5, 6}
 
 
@@ -185,7 +188,7 @@ def test_the_check_boxes_and_text_boxes_of_an_xls_are_read():
     objects = drawn(0x0B, 1, "含む", struct.pack("<3H6x", 0x12, 8, 1)) + drawn(6, 2, "廃止予定")
     content = xls((0, 0), drawn=objects)
     sheet = sheet_of("a.xls", content)
-    assert (cells(sheet), sheet.asides) == ([["1", "■含む"]], [Aside(Kind.TEXT_BOX, "廃止予定", 1, 2)])
+    assert (cells(sheet), sheet.asides) == ([["1", "■含む"]], [NonCellContent(Kind.TEXT_BOX, "廃止予定", 1, 2)])
 
 
 def test_an_ods_gives_the_same():
@@ -202,7 +205,7 @@ def test_an_ods_gives_the_same():
     )
     sheet = sheet_of("a.ods", zipped({"content.xml": xml.encode()}))
     assert cells(sheet) == [["令和6年度", "2024-05-01", "自 2024-05-01～", "■含む"]]
-    assert (sheet.asides, sheet.hidden_columns) == ([Aside(Kind.NOTE, "要確認", 1, 3)], {4})
+    assert (sheet.asides, sheet.hidden_columns) == ([NonCellContent(Kind.NOTE, "要確認", 1, 3)], {4})
 
 
 def run(text, properties=""):
@@ -236,7 +239,10 @@ def test_a_field_is_rendered_or_marks_its_cell_in_both_of_words_forms(instructio
     parts += (field(kind="separate") + run(result) if result else "") + field(kind="end")
     for xml in (simple, parts):
         sheet = sheet_of("a.docx", docx(f"<w:tbl><w:tr><w:tc><w:p>{xml}{run('欄')}</w:p></w:tc></w:tr></w:tbl>"))
-        assert (cells(sheet), sheet.asides) == ([[f"{shown}欄"]], [Aside(Kind.FIELD, unread, 1, 0)] if unread else [])
+        assert (cells(sheet), sheet.asides) == (
+            [[f"{shown}欄"]],
+            [NonCellContent(Kind.FIELD, unread, 1, 0)] if unread else [],
+        )
 
 
 W14 = 'xmlns:x="http://schemas.microsoft.com/office/word/2010/wordml"'
@@ -270,7 +276,7 @@ def test_a_cell_of_word_has_what_is_shown():
     notes = f'<w:footnote w:id="1"><w:p>{run("注記")}</w:p></w:footnote>'
     sheet = sheet_of("a.docx", docx(f"<w:tbl>{rows}</w:tbl>", styles=styles, footnotes=notes))
     assert cells(sheet) == [[f"{text}氏名"] for _, text, _ in IN_WORD]
-    assert sheet.asides == [Aside(*aside, row, 0) for row, (_, _, aside) in enumerate(IN_WORD, 1) if aside]
+    assert sheet.asides == [NonCellContent(*aside, row, 0) for row, (_, _, aside) in enumerate(IN_WORD, 1) if aside]
 
 
 def test_the_text_around_a_word_table_is_set_aside_and_its_merges_are_kept():
@@ -320,6 +326,6 @@ def test_html_has_merged_hidden_struck_and_ticked_cells():
     first, second = sheet.rows
     assert (first.cells, first.unstruck, second.cells) == (["部", "旧新\n課"], {1: "新\n課"}, ["", "■含む"])
     assert (second.is_hidden, second.covered[0].merge) == (True, Merge(1, 0, 2, 0))
-    assert sheet.asides == [Aside(Kind.PARAGRAPH, "一覧"), Aside(Kind.HIDDEN, "控え", 1, 1)]
+    assert sheet.asides == [NonCellContent(Kind.PARAGRAPH, "一覧"), NonCellContent(Kind.HIDDEN, "控え", 1, 1)]
     with pytest.raises(TableError, match="表のないHTML"):
         read_book("a.xls", b"<html><frameset></frameset></html>")

@@ -3,7 +3,7 @@
 import pytest
 
 from nerima_core.common.tables import limits
-from nerima_core.common.tables.shapes import TableError
+from nerima_core.common.tables.datatypes import TableError
 from tests.exported import read_table
 
 

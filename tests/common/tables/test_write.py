@@ -5,8 +5,8 @@ import io
 import pytest
 from openpyxl import load_workbook
 
-from nerima_core.common.tables.shapes import Replacement, TableError
-from nerima_core.common.tables.writing import csv_bytes, write_csv, xlsx_bytes
+from nerima_core.common.tables.datatypes import Replacement, TableError
+from nerima_core.common.tables.writer import csv_bytes, write_csv, xlsx_bytes
 from tests.exported import read_table
 
 FORMULA = "=cmd|' /C calc'!A0"

@@ -10,12 +10,12 @@ from PIL import Image, ImageChops
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.referring import answer_referral
 from disclosures.models import Document, MarkState
-from disclosures.redaction.drafts import BURN, READ, Draft
+from disclosures.redaction.copy_status import BURN, READ, Draft
 from disclosures.redaction.marks import marks_of
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.originals import attach_original
-from disclosures.redaction.services.redacting import FLATTEN
-from nerima_core.history.writing import SYSTEM
+from disclosures.redaction.services.upload_checks import FLATTEN
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import jobs
 from nerima_core.notices.models import Job
 from tests.client import Client

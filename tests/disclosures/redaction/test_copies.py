@@ -13,32 +13,32 @@ from django.urls import reverse
 from lxml import html
 from PIL import Image
 
-from disclosures.appeals.decisions import Part
+from disclosures.appeals.current_decision import DecryptedPart
 from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.cases.services.erasing import erase_request
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found, Held
-from disclosures.letters.cautions import warnings_of
-from disclosures.letters.gaps import gaps_of, why_outdated
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.letter_warnings import warnings_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.letters.validation import validation_errors, why_outdated
 from disclosures.models import Copy, CopyPolicy, Execution, FeeSchedule, Mark, Ruling
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.marks import MM, marks_of
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.edits import last_edit, undo_redaction
 from disclosures.redaction.services.originals import remove_original
-from nerima_core.common import scratch
-from nerima_core.files.blackout.geometry import Box
+from nerima_core.common import temp_files
 from nerima_core.files.models import StoredFile
+from nerima_core.files.redaction_engine.geometry import Box
 from nerima_core.files.storage import digest_of
-from nerima_core.history import verifying
+from nerima_core.history import verification
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from nerima_core.organization.paper_approvals import SKIPPED
 from nerima_core.organization.permissions import RULES
-from nerima_core.web.steps import current
+from nerima_core.web.steps import current_step
 from tests.disclosures import letters, standing
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import reference
@@ -218,10 +218,10 @@ class TestSubmitted:
         assert f"1、2ページ　{part}" in letters.text(letter, "withheld")
         assert "3枚" in letters.text(letter, "documents")
         quoting = letters.edited(letter, withheld=f"1｜{NAME}の氏名｜第2号｜{REASON}")
-        assert f"墨塗りした語句（{NAME}）" in str(gaps_of(quoting, words_of(quoting)))
+        assert f"墨塗りした語句（{NAME}）" in str(validation_errors(quoting, decrypt_letter(quoting)))
         with rolled_back():
             marks.edit_original_page(document, **at(document, 1), values={"is_excluded": True}, actor=SYSTEM)
-            assert "ページが変わりました" in why_outdated(letter, words_of(letter))
+            assert "ページが変わりました" in why_outdated(letter, decrypt_letter(letter))
         letters.issued(letters.edited(quoting, withheld=f"1｜{part}｜第2号｜{REASON}"))
         reject(document, 2)
         with refused(DomainError, match="通知書に記載した2ページの不開示部分1の墨塗りが残って"):
@@ -233,13 +233,13 @@ class TestSubmitted:
         outcome = disclosed(document)
         letter = letters.drafted(outcome.case, paper_day=ON, outcome=outcome)
         assert "ページ" not in letters.text(letter, "withheld")
-        assert "ページを記載していません" in "".join(warnings_of(letter, words_of(letter)))
+        assert "ページを記載していません" in "".join(warnings_of(letter, decrypt_letter(letter)))
         a_box(document, 3)
         assert letters.issued(letter).status == "issued"
 
     def test_the_step_leads_between_notice_and_execution_which_takes_the_copy_and_its_cost(self):
         def leading():
-            return current(steps_of(fresh(self.document).case, RULES, ON)).title
+            return current_step(steps_of(fresh(self.document).case, RULES, ON)).title
 
         reference(FeeSchedule, sheet_cost=10, payment="窓口")
         assert leading() == "決定"
@@ -279,7 +279,7 @@ class TestSubmitted:
         first, outcome = approve(document, self.checker), disclosed(document)
         appeal = won(outcome, Ruling.PARTLY_UPHELD)
         assert "裁決に基づく決定" in draft(document).why_not_deliverable()
-        parts = [Part(document, text, held.ground, REASON) for text in (held.part, "結びの語")]
+        parts = [DecryptedPart(document, text, held.ground, REASON) for text in (held.part, "結びの語")]
         redecide_appeal(appeal, kind="partial", decided_on=LATER, withheld=parts, on=LATER, actor=SYSTEM)
         assert [one.words for one in draft(document).obstacles] == ["未確認の3ページ", "墨塗りのない不開示部分2"]
         with refused(ValidationError, match="承認された写しではない"):
@@ -298,8 +298,8 @@ class TestSubmitted:
 def own_scratch(monkeypatch):
     """The place of this test's temporary folders. Tests in other processes leave the same words in theirs."""
     with tempfile.TemporaryDirectory() as name:  # `tmp_path` is too long for the sockets in them
-        monkeypatch.setattr(scratch, "_MEMORY", Path(name))
-        monkeypatch.setattr(scratch, "_system_folder", lambda: Path(name))
+        monkeypatch.setattr(temp_files, "_MEMORY", Path(name))
+        monkeypatch.setattr(temp_files, "_system_folder", lambda: Path(name))
         yield Path(name)
 
 
@@ -330,4 +330,4 @@ def test_after_the_erasure_nothing_holds_a_marked_word(settings, tmp_path, own_s
     parts |= {"database": whole_database().encode()} | {str(path): path.read_bytes() for path in left}
     assert holding(parts) == []
     assert browser(maker).get(url("view_document", document)).status_code == 409
-    assert list(verifying.verify()) == []
+    assert list(verification.verify()) == []

@@ -16,12 +16,12 @@ from disclosures.models import Look, Mark, Original, OriginalPage
 from disclosures.redaction import storage
 from disclosures.redaction.marks import content_of, marks_of, pages_of
 from disclosures.redaction.services.originals import attach_original
-from nerima_core.files.blackout import texts
 from nerima_core.files.models import StoredFile
+from nerima_core.files.redaction_engine import page_reader
 from nerima_core.files.storage import store
 from nerima_core.history import bulk
 from nerima_core.history.casekeys import CaseKey
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests import buckets
 from tests.disclosures.dump import whole_database
@@ -130,7 +130,7 @@ def digests():
 
 
 def test_scans_are_attached_and_a_page_that_cannot_be_read_says_so(document, people, office, monkeypatch):
-    monkeypatch.setattr(texts, "has_ocr", lambda: False)
+    monkeypatch.setattr(page_reader, "has_ocr", lambda: False)
     clerk = browser(people["clerk"])
     second = {"save_all": True, "append_images": [Image.new("L", (200, 300), 0)]}
     for name, content in (("a.jpg", scan("JPEG")), ("b.tif", scan("TIFF", **second))):

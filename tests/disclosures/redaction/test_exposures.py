@@ -5,17 +5,17 @@ from django.urls import reverse
 
 from disclosures.cases.services.entries import write
 from disclosures.decisions.services.deciding import notify_outcome
-from disclosures.letters.cautions import warnings_of
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.letter_warnings import warnings_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.models import DisclosureRequest
 from disclosures.redaction.exposures import Exposures
 from disclosures.redaction.services.edits import last_edit, undo_redaction
 from disclosures.redaction.services.exposures import record_exposures, settle_exposures
 from disclosures.upgrading import record_earlier_exposures
-from nerima_core.dispatches.services.afterwards import cancel_dispatch, record_sending
-from nerima_core.dispatches.services.issues import Particulars as Issue
+from nerima_core.dispatches.services.after_issue import cancel_dispatch, record_sending
+from nerima_core.dispatches.services.issuance import IssueDetails as Issue
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from tests.disclosures import letters
 from tests.disclosures.factories import PERSON
 from tests.disclosures.redaction.records import NAME, browser, finished, fresh, press
@@ -121,4 +121,4 @@ def test_a_name_in_a_title_is_pointed_out_although_no_original_holds_it(built):
     caution = "氏名や学校名と思われる語（高橋花子様）"
     (label,) = title_boxes(browser(built.maker).get(case.get_absolute_url())).values()
     letter = letters.drafted(decided(case, "partial").case, paper_day=ON)
-    assert (caution in label, caution in "".join(warnings_of(letter, words_of(letter)))) == (True, True)
+    assert (caution in label, caution in "".join(warnings_of(letter, decrypt_letter(letter)))) == (True, True)

@@ -7,15 +7,15 @@ import pytest
 from disclosures.decisions.services.documents import Found
 from disclosures.models import Copy
 from disclosures.redaction.copies import FitCopy, fit_copy
+from disclosures.redaction.leak_check import HiddenWords
 from disclosures.redaction.marks import content_of, marks_of
-from disclosures.redaction.quotations import HiddenWords
 from disclosures.redaction.search import hits_in
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.findings import confirm_findings
-from nerima_core.files import issued
-from nerima_core.files.blackout.geometry import Box, around
+from nerima_core.files import issued_pdfs
+from nerima_core.files.redaction_engine.geometry import Box, bounding_box
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from tests.disclosures import letters
@@ -36,10 +36,10 @@ from tests.disclosures.redaction.records import (
 )
 from tests.disclosures.redaction.test_copies import approve, disclosed
 from tests.disclosures.steps import ON, answered, asked, executed, name_withheld
-from tests.files.blackout.pages import given as original
-from tests.files.blackout.pages import pdf
-from tests.files.blackout.test_comparison import given
-from tests.files.blackout.test_words import UPRIGHT
+from tests.files.redaction_engine.pages import given as original
+from tests.files.redaction_engine.pages import pdf
+from tests.files.redaction_engine.test_comparison import given
+from tests.files.redaction_engine.test_word_search import UPRIGHT
 from tests.home.dashboards import groups
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
@@ -194,7 +194,7 @@ def test_dark_cells_make_a_copy_in_every_tone_and_one_bit_is_flagged(built):
     document = handed_in(built, "2-coloured-cells")
     assert found(document) == []
     copy = draft(document).copy
-    assert fit_copy("写し.pdf", issued.unsealed(copy.file), 100).digest == copy.digest
+    assert fit_copy("写し.pdf", issued_pdfs.unsealed(copy.file), 100).digest == copy.digest
     for tone in ("grey", "mono"):
         marks.edit_original_page(document, **at(document, 1), values={"tone": tone}, actor=SYSTEM)
         submitted(document, built[2])
@@ -251,7 +251,7 @@ def test_a_note_is_withheld_by_a_box_or_disclosed_on_a_page_that_is_checked_like
 
 
 def box_around(document, *words):
-    cover(document, around(box for word in words for one in hits_in(document, word) for box in one.content.boxes))
+    cover(document, bounding_box(box for word in words for one in hits_in(document, word) for box in one.content.boxes))
 
 
 def test_a_reading_is_withheld_wherever_it_stands_once_its_name_is(built):

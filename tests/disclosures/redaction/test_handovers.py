@@ -13,13 +13,13 @@ from disclosures.cases.services.entries import remove_row, write
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.execution.handovers import documents_left
-from disclosures.letters.gaps import why_outdated
 from disclosures.letters.paper_kind import LETTERS
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.letters.validation import why_outdated
 from disclosures.models import Execution, FeeSchedule
 from disclosures.redaction.copies import FitCopy
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from tests.disclosures import letters
@@ -30,7 +30,7 @@ from tests.disclosures.redaction.test_copies import approve, disclosed
 from tests.disclosures.redaction.test_findings import SHELTER, hide
 from tests.disclosures.standing import again, row_of
 from tests.disclosures.steps import ON, answered, asked, documented, executed, name_withheld, notified
-from tests.files.blackout.test_comparison import given
+from tests.files.redaction_engine.test_comparison import given
 from tests.home.dashboards import groups
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
@@ -209,7 +209,7 @@ def test_a_notice_follows_the_copies_or_shows_the_difference(built):
     assert "全10枚で100円" in letters.text(letter, "execution")
     with rolled_back("a draft"):
         copy_second(built)
-        assert "写しの作成に要する費用" in why_outdated(letter, words_of(letter))
+        assert "写しの作成に要する費用" in why_outdated(letter, decrypt_letter(letter))
     letter = letters.issued(letter)
     assert "写しと異なります" not in opened(office, outcome).text
     copy_second(built)

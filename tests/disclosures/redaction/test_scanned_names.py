@@ -2,9 +2,9 @@
 
 import pytest
 
+from disclosures.redaction.ocr_warnings import warning_for_checker
 from disclosures.redaction.search import hits_in, near_hits_in
-from disclosures.redaction.unreadable_letters import warning_for_checker
-from nerima_core.files.blackout.geometry import around
+from nerima_core.files.redaction_engine.geometry import bounding_box
 from nerima_core.organization.models import Role
 from tests.disclosures.redaction.records import (
     a_document,
@@ -19,7 +19,7 @@ from tests.disclosures.redaction.records import (
 )
 from tests.disclosures.redaction.test_findings import cover, found, hide, reject_all
 from tests.disclosures.steps import heard
-from tests.files.blackout.pages import given, pdf
+from tests.files.redaction_engine.pages import given, pdf
 from tests.organization.factories import person
 from tests.wards import shared
 
@@ -50,7 +50,7 @@ def test_the_japanese_form_has_two_hits(built):
 
 def test_a_box_over_the_post_and_one_letter_is_a_finding_that_one_press_settles(built):
     document, office = built
-    cover(document, around(next(hits_in(document, "監査役柏")).content.boxes))
+    cover(document, bounding_box(next(hits_in(document, "監査役柏")).content.boxes))
     page = checkers_page(document, office)
     assert found(document) == [("near", "監查役野"), ("signature", "木燎太")]
     assert "読み取れない文字" not in page.text

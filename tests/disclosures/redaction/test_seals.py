@@ -7,7 +7,7 @@ from disclosures.models import MarkState
 from disclosures.redaction.marks import content_of, marks_of
 from disclosures.redaction.search import hits_in
 from disclosures.redaction.services import marks
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.disclosures.redaction.records import (
     a_document,
@@ -23,7 +23,7 @@ from tests.disclosures.redaction.records import (
     work,
 )
 from tests.disclosures.redaction.test_findings import found, hide, reject_all
-from tests.files.blackout.pages import given
+from tests.files.redaction_engine.pages import given
 from tests.organization.factories import person
 from tests.wards import shared
 

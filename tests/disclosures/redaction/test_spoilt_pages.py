@@ -6,12 +6,12 @@ from hypothesis import strategies as st
 from pikepdf import Dictionary, Name
 
 from disclosures.redaction.comparison import left_legible, touched_characters
-from nerima_core.files.blackout.copies import Sheet, burn
-from nerima_core.files.blackout.geometry import TURNS, Box
-from nerima_core.files.blackout.layout import Layout
-from nerima_core.files.blackout.texts import read_pages
-from nerima_core.files.blackout.words import occurrences
-from tests.files.blackout.pages import changed, pdf
+from nerima_core.files.redaction_engine.burn_in import Sheet, burn
+from nerima_core.files.redaction_engine.geometry import TURNS, Box
+from nerima_core.files.redaction_engine.layout import Layout
+from nerima_core.files.redaction_engine.page_reader import read_pages
+from nerima_core.files.redaction_engine.word_search import occurrences
+from tests.files.redaction_engine.pages import changed, pdf
 
 SPOILS = {
     "nothing": set(),

@@ -7,26 +7,26 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from lxml import html
 
-from disclosures.appeals.decisions import Part
+from disclosures.appeals.current_decision import DecryptedPart
 from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.cases.services.entries import write
 from disclosures.decisions.services.deciding import Particulars, Scope, decide_request
 from disclosures.execution.services.applications import record_application
 from disclosures.execution.services.payments import record_payment
-from disclosures.letters.cautions import warnings_of
-from disclosures.letters.gaps import gaps_of
+from disclosures.letters.letter_warnings import warnings_of
 from disclosures.letters.services.drafts import redraft_letter
-from disclosures.letters.services.texts import words_of
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.letters.validation import validation_errors
 from disclosures.models import FeeSchedule, LetterKind, Method, Ruling
 from disclosures.redaction.copies import FitCopy
 from disclosures.redaction.services import copies
 from disclosures.redaction.services.originals import remove_original
-from nerima_core.dispatches.services.afterwards import cancel_dispatch, record_sending
+from nerima_core.dispatches.services.after_issue import cancel_dispatch, record_sending
 from nerima_core.dispatches.services.approvals import submit_paper
-from nerima_core.dispatches.services.issues import Particulars as Issue
+from nerima_core.dispatches.services.issuance import IssueDetails as Issue
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.disclosures import letters
 from tests.disclosures.factories import reference
@@ -44,7 +44,7 @@ from tests.disclosures.redaction.records import (
 )
 from tests.disclosures.redaction.test_copies import a_box, approve, disclosed
 from tests.disclosures.steps import ON, REASON, TITLE, decided, executed, name_withheld, notified
-from tests.disclosures.test_desk import BLANKS, SUBMIT
+from tests.disclosures.test_case_page import BLANKS, SUBMIT
 from tests.disclosures.test_law_requests import won
 from tests.dispatches import desk as papers
 from tests.dispatches.desk import TODAY, dispatch_of
@@ -117,8 +117,8 @@ def test_every_decision_that_prints_a_title_beside_something_withheld_asks(built
     appeal, held = won(refusal, Ruling.PARTLY_UPHELD), name_withheld()
     with rolled_back("a letter that is drafted before its decision is entered"):
         letter = letters.drafted(fresh(built.document).case, paper_day=TODAY, appeal=appeal)
-        assert "件名に開示しない情報がないこと" in str(gaps_of(letter, words_of(letter)))
-    parts = [Part(built.document, held.part, held.ground, REASON)]
+        assert "件名に開示しない情報がないこと" in str(validation_errors(letter, decrypt_letter(letter)))
+    parts = [DecryptedPart(built.document, held.part, held.ground, REASON)]
     with refused(ValidationError, match=UNCHECKED):
         redecide_appeal(appeal, kind="partial", decided_on=TODAY, withheld=parts, on=TODAY, actor=SYSTEM)
     page = office.get(reverse("redecide_appeal", args=[case.pk, appeal.pk]))
@@ -151,12 +151,12 @@ def test_a_name_that_is_blacked_out_after_the_issue_stops_the_sending(built, tit
 
 def test_the_approver_is_told_of_a_name_in_the_title_that_nobody_has_decided_on(built):
     letter = letters.drafted(decided(entitled(built.document, TELLING), "partial").case, paper_day=ON)
-    assert f"墨塗りの候補（{NAME}）" in "".join(warnings_of(letter, words_of(letter)))
+    assert f"墨塗りの候補（{NAME}）" in "".join(warnings_of(letter, decrypt_letter(letter)))
 
 
 def test_only_the_review_board_reads_a_hidden_name_in_the_papers_of_an_appeal(built):
     def is_stopped(letter):
-        return "墨塗りした語句" in str(gaps_of(letter, words_of(letter)))
+        return "墨塗りした語句" in str(validation_errors(letter, decrypt_letter(letter)))
 
     outcome = notified(entitled(built.document, TELLING), kind="partial")
     file_appeal(outcome, filed_on=ON, claim="開示を求める。", on=ON, actor=SYSTEM)

@@ -7,12 +7,12 @@ from disclosures.decisions.services.documents import Found
 from disclosures.redaction.marks import content_of, marks_of
 from disclosures.redaction.search import hits_in
 from disclosures.redaction.services import marks
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.disclosures.factories import received
 from tests.disclosures.redaction.records import a_document, at, browser, draft, fresh, press, url, with_original
 from tests.disclosures.steps import answered, asked, name_withheld
-from tests.files.blackout.pages import given, pdf
+from tests.files.redaction_engine.pages import given, pdf
 from tests.organization.factories import person
 from tests.wards import shared
 from tests.writes import nothing_written

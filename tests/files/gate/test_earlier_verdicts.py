@@ -10,7 +10,7 @@ from nerima_core.files.gate.properties import without_properties
 from nerima_core.files.gate.queries import clean_keys, known_inspection
 from nerima_core.files.models import ExposureReview, FileInspection, StoredFile
 from nerima_core.files.services import store
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.assessments.services.public_entries import show_assessment
 from tests.councils import letters

@@ -5,13 +5,13 @@ from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from councils.papers.packet_contents import contents_digest
+from councils.papers.packet_digest import contents_digest
 from councils.papers.services import add_paper, attach, remove_paper
 from nerima_core.files.gate import exposures
 from nerima_core.files.gate import services as gate
 from nerima_core.files.models import ExposureReview, StoredFile
 from nerima_core.files.services import discard
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.client import Client
 from tests.councils.sittings import told

@@ -14,7 +14,7 @@ from nerima_core.files.errors import ContentChanged
 from nerima_core.files.forms import Upload
 from nerima_core.files.gate import services as gate
 from nerima_core.files.gate.models import Clearance
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Assignment, Role
 from oversight.assessments.keeping import SHEET
 from oversight.assessments.services.public_entries import show_assessment

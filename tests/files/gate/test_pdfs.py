@@ -11,8 +11,8 @@ from PIL import ImageChops
 from nerima_core.files.gate.examination import examine
 from nerima_core.files.gate.findings import DOUBTFUL_LAYER, Concealment
 from nerima_core.files.kinds import FileType
-from nerima_core.printing.binding import Section, bind
-from nerima_core.printing.joining import Part, join
+from nerima_core.printing.packet_binding import Section, bind
+from nerima_core.printing.pdf_concatenation import PdfPart, join
 from tests.files import hiding
 from tests.files.gate.uploads import (
     BOX,
@@ -44,11 +44,13 @@ def kinds(result):
 
 
 def joined(content):
-    return join([Part("別紙", content, is_foreign=True)], title="資料")
+    return join([PdfPart("別紙", content, is_foreign=True)], title="資料")
 
 
 def bound(content):
-    return bind([Section("資料", [Part("別紙", content, is_foreign=True)], "資料５４－１", "机上配布")], title="資料")
+    return bind(
+        [Section("資料", [PdfPart("別紙", content, is_foreign=True)], "資料５４－１", "机上配布")], title="資料"
+    )
 
 
 def outdated_appearances(made, page):

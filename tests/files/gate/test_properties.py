@@ -16,7 +16,7 @@ from nerima_core.files.gate import services as gate
 from nerima_core.files.gate.models import Clearance
 from nerima_core.files.services import content_of
 from nerima_core.organization.models import Role
-from nerima_core.printing import caching
+from nerima_core.printing import pdf_cache
 from oversight.assessments.services.public_entries import show_assessment
 from tests.client import Client
 from tests.councils import letters
@@ -85,7 +85,7 @@ def published(name, content, office):
         gate.clear_file(inspection, clearance=Clearance.AS_IS, reason="支障なし", actor=office)
     show_assessment(row, is_shown=True, actor=office)
     served = download(sheet).getvalue()
-    caches[caching.CACHE].clear()
+    caches[pdf_cache.CACHE].clear()
     assert served == download(sheet).getvalue() == exported(f"assessments/{sheet.pk}.{sheet.file.type}")
     assert content_of(sheet.file) == content
     return served

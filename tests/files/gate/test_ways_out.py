@@ -25,7 +25,7 @@ from nerima_core.files.gate.models import Clearance
 from nerima_core.files.gate.queries import FlaggedFile
 from nerima_core.files.models import FileInspection, StoredFile
 from nerima_core.files.services import content_of, discard, may_read, store
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import jobs, queue
 from nerima_core.organization.models import Role
 from oversight.assessments.keeping import SHEET

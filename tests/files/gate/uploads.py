@@ -13,7 +13,7 @@ from PIL import ImageChops, ImageFilter
 from councils.keeping import PAPERS
 from councils.models import Distribution
 from nerima_core.files.services import store
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing.uploads.margins import grey_pictures
 from tests.files.conftest import pdf
 

@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.records.papers.services import papers
 from registry.records.papers.services.papers import PaperEntry
 from registry.records.review.checks import RULES, Level

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 from pytest_django import DjangoDbBlocker
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing.models import SheetLayout
 from registry.records.models import Checklist
 from registry.records.papers.services.paper_parts import Answer, edit_checklist

@@ -5,7 +5,7 @@ from functools import partial
 from django.db import transaction
 from django.utils import timezone
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.records.contracts.services import supervision
 from registry.records.proposals.services import settling, steps
 from registry.records.proposals.services.routes import offered_routes

@@ -7,7 +7,7 @@ from councils.meetings.discrepancies import discrepancies
 from councils.models import Result
 from councils.models.votes import APPROVALS, NO_DECISION
 from registry.activities import links
-from registry.activities.misfits import queries
+from registry.activities.consistency import queries
 from registry.records.sheets.kinds import kind_of
 from registry.records.states import RESULTS, SETTLED, UNDECIDED, WAITING, Route, Status
 from tests.home.dashboards import groups

@@ -5,9 +5,9 @@ from functools import partial
 from django.utils import timezone
 
 from nerima_core.organization.models import OrganizationChange
-from nerima_core.organization.moves.cancellations import cancel_change
 from nerima_core.organization.reorganizing import NewDepartment
 from nerima_core.organization.reorganizing import reorganize as reorganize_departments
+from nerima_core.organization.staff_moves.cancellations import cancel_change
 from registry.activities.transfers import services as transfers
 from tests.records.machine.register_steps import goes_on
 from tests.records.machine.steps import REASON, by, plain, result, step

@@ -5,8 +5,8 @@ from functools import partial
 from django.db import transaction
 
 from registry.records.contracts.services import contracts, partners, successions
-from registry.records.importing.businesses import Business
-from registry.records.importing.services import migrating
+from registry.records.importing.activity_lookup import ActivityReference
+from registry.records.importing.services import legacy_import
 from registry.records.papers.services import papers
 from registry.records.proposals.services import conditions, drafting, settling, steps, undoing
 from registry.records.proposals.services.authorship import is_own_work
@@ -274,7 +274,7 @@ def is_latest(rows, record):
 
 def migration(ward, activity, kind):
     def business(version):
-        return Business(version.activity_id, version.name, version.activity.number or "")
+        return ActivityReference(version.activity_id, version.name, version.activity.number or "")
 
     other = provider(ward, activity.activity_id)
     values = {"business": business(activity), "department": activity.department, "purpose": "見本の目的"}
@@ -283,7 +283,7 @@ def migration(ward, activity, kind):
         values |= {"providing_business": business(other), "providing_department": other.department}
     else:
         values["partner_name"] = ward.one_of(*ward.rows.partners).name
-    return partial(migrating.migrate_record, kind=kind, values=values)
+    return partial(legacy_import.migrate_record, kind=kind, values=values)
 
 
 @step("activities", when=goes_on, weight=0.7, undo=by(reversals.undo_migration, result))

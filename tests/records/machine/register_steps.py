@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from registry.activities import corrections
 from registry.activities import services as activities
-from registry.activities.misfits import services as misfits
+from registry.activities.consistency import services as misfits
 from registry.activities.models import ActivityTransfer
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.services import drafting as file_drafting

@@ -7,9 +7,9 @@ from functools import cached_property
 from django.utils import timezone
 
 from councils.models import AgendaItem, Attendance, Meeting, Minutes, Outcome
-from nerima_core.history.writing import SYSTEM
-from registry.activities.copies.queries import waiting
-from registry.activities.misfits import queries
+from nerima_core.history.write_context import SYSTEM
+from registry.activities.consistency import queries
+from registry.activities.entry_updates.queries import waiting
 from registry.activities.models import ActivityTransfer, ActivityVersion, EntryUpdate, PlanChange
 from registry.file_register.models import FileActivity, FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry
 from registry.filing.timeline import timeline_of

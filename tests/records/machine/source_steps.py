@@ -4,7 +4,7 @@ from functools import partial
 
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
-from registry.activities.copies import services
+from registry.activities.entry_updates import services
 from registry.file_register.models import FilePolicy
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY

@@ -14,12 +14,12 @@ from django.utils import timezone
 
 from nerima_core.common import fiscal_year
 from nerima_core.history.errors import DomainError
-from nerima_core.history.verifying import verify
-from nerima_core.history.writing import request_id
+from nerima_core.history.verification import verify
+from nerima_core.history.write_context import request_id
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
-from registry.activities.copies.jobs import finish_without_job
-from registry.activities.misfits.rules import Misfit
+from registry.activities.consistency.rules import Inconsistency
+from registry.activities.entry_updates.jobs import finish_without_job
 from registry.activities.models import ActivityTransfer
 from registry.activities.transfers.services import complete_due_transfers
 from registry.records.register.services.endings import send_reminders
@@ -49,7 +49,7 @@ THEMES = [
 def in_words(value):
     if isinstance(value, Model):
         return f"{type(value).__name__}#{value.pk}"
-    if isinstance(value, Misfit):
+    if isinstance(value, Inconsistency):
         return f"{value.rule.code} of {in_words(value.row)}"
     if isinstance(value, dict):
         shown = {key: one for key, one in value.items() if one}

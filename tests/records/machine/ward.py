@@ -5,9 +5,9 @@ from random import Random
 
 from django.utils import timezone
 
-from nerima_core.common.fields import typed_date
+from nerima_core.common.fields import parse_date_input
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.contracts.services.partners import create_partner
 from tests.councils.factories import AppointmentFactory, TermFactory, internal_meeting
@@ -29,7 +29,7 @@ TODAY = 0  # as a wish for `Ward.day`
 
 def written(day):
     """As a sheet has it."""
-    return typed_date(format_date(day) if day else "")
+    return parse_date_input(format_date(day) if day else "")
 
 
 class Ward:

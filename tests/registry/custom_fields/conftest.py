@@ -1,6 +1,6 @@
 import pytest
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from tests.organization.factories import person
 from tests.public.factories import ward

@@ -3,7 +3,7 @@
 from django.urls import reverse
 from lxml import html
 
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.activities.custom_fields.services import create_custom_field
 from tests.client import Client
 

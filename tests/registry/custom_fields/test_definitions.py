@@ -7,7 +7,7 @@ from django.urls import reverse
 from nerima_core.common.tables.limits import MAX_COLUMNS
 from nerima_core.exchange import registers
 from nerima_core.history.bulk import create_all_as
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.models import CustomField
 from registry.file_register.services.corrections import correct_personal_file

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.exchange.models import ImportRun
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from registry.activities.models import ActivityVersion, CustomField
 from registry.filing.procedure import transitions
 from tests.exchange.conftest import table

@@ -12,10 +12,10 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from nerima_core.common import choosing
+from nerima_core.common import column_selection
 from nerima_core.common.limits import MAX_TEXT
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities import corrections, services
 from registry.file_register.services.corrections import correct_personal_file
@@ -279,7 +279,7 @@ def test_ten_fields_cost_a_list_one_query(kind, office):
 
     def read():
         with CaptureQueriesContext(connection) as queries:
-            page = office.get(reverse(f"{kind.route}_list"), {choosing.NAME: labels}).text
+            page = office.get(reverse(f"{kind.route}_list"), {column_selection.NAME: labels}).text
         return page, len(queries)
 
     read()

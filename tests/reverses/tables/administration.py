@@ -8,11 +8,11 @@ from nerima_core.exchange import registers
 from nerima_core.exchange import services as imports
 from nerima_core.organization import access_changes
 from nerima_core.organization.models import Assignment, OrganizationChange, Role
-from nerima_core.organization.moves.cancellations import cancel_change
-from nerima_core.organization.moves.plans import Line
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
+from nerima_core.organization.staff_moves.cancellations import cancel_change
+from nerima_core.organization.staff_moves.plans import StaffMoveLine
 from nerima_core.organization.staffing import hand_over
-from nerima_core.printing.parts import PRINTED
+from nerima_core.printing.layout_parts import PRINTED
 from nerima_core.signin.approvals import reject_access_change
 from tests.exchange.conftest import table
 from tests.organization.moving import preview_and_move
@@ -81,7 +81,9 @@ PAIRS = [
     Pair(
         "move_staff",
         activity,
-        lambda w: preview_and_move([Line(w.clerk, w.other_department)], on=ON, reason="人事異動", actor=w.admin),
+        lambda w: preview_and_move(
+            [StaffMoveLine(w.clerk, w.other_department)], on=ON, reason="人事異動", actor=w.admin
+        ),
         cancel_last,
         stays=cancelled_change(),
         stays_again=entered_again(),

@@ -1,6 +1,6 @@
 """特定個人情報保護評価."""
 
-from nerima_core.common.protection import Level
+from nerima_core.common.assessment_rules import AssessmentLevel
 from nerima_core.files.forms import Upload
 from nerima_core.files.kinds import FileType
 from oversight.assessments.services import assessing, keeping, sheets, works
@@ -44,7 +44,7 @@ def assessed(w):
 def attach(w):
     file = Upload("見本.pdf", SAMPLES[FileType.PDF])
     return sheets.attach_assessment_sheet(
-        w.assessment, level=Level.BASIC, dated_on=DAY, note="", file=file, on=DAY, actor=w.clerk
+        w.assessment, level=AssessmentLevel.BASIC, dated_on=DAY, note="", file=file, on=DAY, actor=w.clerk
     )
 
 

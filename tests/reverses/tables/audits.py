@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches.services import approvals
-from nerima_core.printing.prose.filling import TO_FILL
+from nerima_core.printing.prose.placeholders import TO_FILL
 from oversight.audits.rotation import services as rotations
 from oversight.audits.services import findings, papers, planning, results, trainings
 from oversight.audits.services.results import Said

@@ -3,7 +3,7 @@
 from datetime import time, timedelta
 
 from councils.agenda import matters
-from councils.agenda.services import agenda, carry_overs, points
+from councils.agenda.services import agenda, carry_overs, consultation_points
 from councils.agenda.services.matters import bring_matter
 from councils.follow_ups import services as follow_ups
 from councils.meetings.services import attendance, meeting_undos, meetings, outcomes
@@ -100,8 +100,8 @@ MEETINGS = [
     Pair(
         "consult_on_point",
         filing_before_a_council,
-        lambda w: points.consult_on_point(w.item, point="保存期間", actor=w.secretary),
-        lambda w: points.withdraw_point(w.item, reason=REASON, actor=w.secretary),
+        lambda w: consultation_points.consult_on_point(w.item, point="保存期間", actor=w.secretary),
+        lambda w: consultation_points.withdraw_point(w.item, reason=REASON, actor=w.secretary),
         stays={"AgendaItem.position: *": "it goes behind the other reports"},
         stays_again=dict.fromkeys(
             [

@@ -16,7 +16,7 @@ from disclosures.letters.services.drafts import drop_letter
 from disclosures.models import EventKind, OutcomeKind, Proves, Ruling
 from disclosures.requesters.services import deaths, notes, representation
 from disclosures.requesters.services.people import Proof
-from nerima_core.dispatches.services.afterwards import record_return, record_sending, revoke_return, revoke_sending
+from nerima_core.dispatches.services.after_issue import record_return, record_sending, revoke_return, revoke_sending
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import proof_kind, received, requester_kind, terms
 from tests.dispatches.desk import dispatch_of

@@ -6,7 +6,7 @@ from nerima_core.common.wareki import PartialDate
 from registry.filing.plan_changes import services
 from registry.filing.timeline import Plan
 from tests.records.factories import draft, the_record
-from tests.registry.test_misfits import notified
+from tests.registry.test_consistency import notified
 from tests.reverses.pairs import REASON, Pair, start
 from tests.reverses.ward import DAY
 

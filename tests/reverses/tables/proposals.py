@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from django.utils import timezone
 
-from registry.activities.misfits import services as misfits
+from registry.activities.consistency import services as misfits
 from registry.filing.procedure import transitions
 from registry.records.papers.services import papers, supplements
 from registry.records.planning.procedures import Plan

@@ -2,7 +2,7 @@
 
 from datetime import date, timedelta
 
-from nerima_core.common.fields import typed_date
+from nerima_core.common.fields import parse_date_input
 from nerima_core.files.forms import Upload
 from nerima_core.files.kinds import FileType
 from registry.records.contracts.services import (
@@ -14,8 +14,8 @@ from registry.records.contracts.services import (
     supervision_files,
 )
 from registry.records.contracts.yearly_contracts import contracts_of, open_batch
-from registry.records.importing.businesses import Business
-from registry.records.importing.services import completing, migrating
+from registry.records.importing.activity_lookup import ActivityReference
+from registry.records.importing.services import completion, legacy_import
 from registry.records.proposals.services import steps
 from registry.records.register.services import amending, consents, endings, record_ends, reversals
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
@@ -61,8 +61,8 @@ def business(w):
 
 def migrate(w, **values):
     values |= {"business": business_of(w.activity), "department": w.department, "partner_name": w.partner.name}
-    values |= {"purpose": "見本の目的", "subject": "見本の委託", "start": typed_date("R6.4.1")}
-    return migrating.migrate_record(kind=OUTSOURCING, values=values, actor=w.office)
+    values |= {"purpose": "見本の目的", "subject": "見本の委託", "start": parse_date_input("R6.4.1")}
+    return legacy_import.migrate_record(kind=OUTSOURCING, values=values, actor=w.office)
 
 
 @start(business)
@@ -87,9 +87,12 @@ partner_renamed = start(outsourcing)(rename)
 @start(business)
 def use(w):
     values = {"business": business_of(w.activity), "department": w.department, "purpose": "見本の目的"}
-    values |= {"providing_business": Business(None, "見本の提供業務"), "providing_department": w.other_department}
-    values |= {"start": typed_date("R6.4.1"), "end": typed_date("R8.3.31")}
-    w.record = migrating.migrate_record(kind=OUT_OF_PURPOSE, values=values, actor=w.office)
+    values |= {
+        "providing_business": ActivityReference(None, "見本の提供業務"),
+        "providing_department": w.other_department,
+    }
+    values |= {"start": parse_date_input("R6.4.1"), "end": parse_date_input("R8.3.31")}
+    w.record = legacy_import.migrate_record(kind=OUT_OF_PURPOSE, values=values, actor=w.office)
 
 
 def withdraw_result(w):
@@ -108,7 +111,7 @@ RECORDS = [
     Pair(
         "complete_record",
         outsourcing,
-        lambda w: completing.complete_record(w.record, values={"items": "氏名"}, lock=w.record.lock, actor=w.clerk),
+        lambda w: completion.complete_record(w.record, values={"items": "氏名"}, lock=w.record.lock, actor=w.clerk),
         lambda w: reversals.undo_completion(
             w.record, names=reversals.filled_in(w.record, "undo_completion"), reason=REASON, actor=w.clerk
         ),
@@ -117,7 +120,7 @@ RECORDS = [
         "record_contract",
         outsourcing,
         lambda w: contracts.record_contract(
-            w.record, values={"contract_to": typed_date("R8.2.28")}, lock=w.record.lock, actor=w.clerk
+            w.record, values={"contract_to": parse_date_input("R8.2.28")}, lock=w.record.lock, actor=w.clerk
         ),
         lambda w: reversals.undo_contract(
             w.record, names=reversals.filled_in(w.record, "undo_contract"), reason=REASON, actor=w.clerk
@@ -193,7 +196,7 @@ RECORDS = [
 
 @start(business)
 def contract_due(w):
-    migrate(w, contract_renewal="yearly", contract_number="旧第1号", contract_to=typed_date("R8.3.31"))
+    migrate(w, contract_renewal="yearly", contract_number="旧第1号", contract_to=parse_date_input("R8.3.31"))
 
 
 def mark(w, actor=None):

@@ -7,12 +7,12 @@ from django.utils import timezone
 
 from nerima_core.files import scanning
 from nerima_core.files.kinds import FileType
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.reorganizing import reorganize
 from registry.activities import services as activities
-from registry.activities.copies import queries as copies
-from registry.activities.copies.services import undo_entry_update, update_entries
 from registry.activities.corrections import ACTIVITIES
+from registry.activities.entry_updates import queries as copies
+from registry.activities.entry_updates.services import undo_entry_update, update_entries
 from registry.activities.scans import SCANS as ACTIVITY_SCANS
 from registry.activities.transfers import services as transfers
 from registry.file_register.scans import SCANS as FILE_SCANS
@@ -198,7 +198,7 @@ def undo_renaming(w):
 
 @start(on=DAY)
 def counter_moved(w):
-    """Of a file that is not published: tests/registry/test_copies.py follows the further 修正 of one that is."""
+    """Of a file that is not published: tests/registry/test_entry_updates.py follows the further 修正 of one that is."""
     counted(registered_file(w.department, SINCE), "10人", SINCE)
     policy(publishes_small=False, request_office="見本の新しい窓口")
 

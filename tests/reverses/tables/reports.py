@@ -4,9 +4,9 @@ from datetime import date, timedelta
 
 from nerima_core.history.conflicts import Difference
 from nerima_privacy.public.site import services as site
+from nerima_privacy.reports.commission_visits import services as visits
 from nerima_privacy.reports.models import MatterKind
 from nerima_privacy.reports.services import errata
-from nerima_privacy.reports.visits import services as visits
 from registry.disposal.services import extending
 from registry.disposal.services.drawing_up import draw_up_disposal
 from tests.disclosures.standing import closed

@@ -2,11 +2,11 @@
 
 from datetime import date, timedelta
 
-from nerima_core.exchange.rows import Place, Record
+from nerima_core.exchange.rows import Record, RowLocation
 from oversight.safeguards import attendance
 from oversight.safeguards.models import CourseAttendance, Designation
 from oversight.safeguards.services import courses, logs, plans, roster, self_checks
-from oversight.safeguards.services.self_checks import Said
+from oversight.safeguards.services.self_checks import ItemAnswer
 from tests.incidents.factories import IncidentKindFactory
 from tests.records.factories import token
 from tests.reverses.pairs import REASON, Pair, in_turn, start
@@ -37,7 +37,7 @@ def course(w):
 def import_attendance(w):
     resource = attendance.AttendanceResource(token())
     options = attendance.options_for(w.course, DAY)
-    rows = [Record(Place("", 1), {"職員番号": "0011"})]
+    rows = [Record(RowLocation("", 1), {"職員番号": "0011"})]
     checked = resource.check_records(rows, [*options.constants, "職員番号"], options, today=DAY)
     resource.write(checked.written, actor=w.office, reason="")
 
@@ -49,8 +49,8 @@ def cancel_attendance(w):
 @start(plan)
 def filled(w):
     first, *others = self_checks.answers_of(w.sheet, DAY)
-    said = {row.item_id: Said("met") for row in others}
-    said[first.item_id] = Said("unmet", "記録簿を作成する。", DAY + timedelta(days=7))
+    said = {row.item_id: ItemAnswer("met") for row in others}
+    said[first.item_id] = ItemAnswer("unmet", "記録簿を作成する。", DAY + timedelta(days=7))
     self_checks.answer_self_check(w.sheet, answers=said, lock=w.sheet.lock, on=DAY, actor=w.clerk)
     w.remedy = w.sheet.answers.get(reply="unmet")
 

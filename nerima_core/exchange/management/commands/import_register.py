@@ -13,24 +13,24 @@ from django.utils import timezone
 
 from nerima_core.common.commands import ProjectCommand
 from nerima_core.common.tables import limits
-from nerima_core.common.tables.shapes import TableError
-from nerima_core.common.text import name_key, row_number
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.text import name_key, parse_pk
 from nerima_core.exchange import importing, registers, services
 from nerima_core.exchange.applying import apply_run, check_run
 from nerima_core.exchange.drafts import Outcome, Remark
 from nerima_core.exchange.errors import ColumnsMissing
-from nerima_core.exchange.importing import matchings, open_cells, report
-from nerima_core.exchange.importing.books import Understood
-from nerima_core.exchange.importing.headings import Headings
-from nerima_core.exchange.importing.operations import Kind, Operation, Range
+from nerima_core.exchange.importing import report, saved_mappings, unresolved_cells
+from nerima_core.exchange.importing.column_mapping import Headings
+from nerima_core.exchange.importing.operations import Operation, OperationKind, Range
+from nerima_core.exchange.importing.workbook_reader import ParsedImport
 from nerima_core.exchange.options import TAKEABLE, Options
 from nerima_core.exchange.questions import Question
 from nerima_core.exchange.registers import Register
 from nerima_core.exchange.resources import Checked, RegisterResource
-from nerima_core.exchange.rows import Line, Place
+from nerima_core.exchange.rows import RowLocation, RowNumber
 from nerima_core.exchange.versioned import ID
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Actor, request_id
+from nerima_core.history.write_context import SYSTEM, Actor, request_id
 from nerima_core.organization.models import User
 
 USAGE = 2
@@ -58,7 +58,7 @@ class Command(ProjectCommand):
         add("--take", action="append", choices=[why.value for why in TAKEABLE], help="除外された行も取り込む")
         add("--skip-sheet", action="append", metavar="シート名", help="このシートは読まない")
         add("--header-row", type=int, metavar="N", help="見出しの始まる行（初期値: 自動）")
-        kinds = "、".join(f"{kind.value}（{kind.label}）" for kind in Kind)
+        kinds = "、".join(f"{kind.value}（{kind.label}）" for kind in OperationKind)
         add("--apply", action="append", metavar="操作=[シート名!]範囲", help=f"表の操作：{kinds}")
         add("--undo", action="append", metavar="操作=[シート名!]範囲", help="自動で行われた操作を解除する")
         add("--correct", action="append", metavar="[シート名!]行:見出し=値", help="その行の値を修正する")
@@ -80,7 +80,7 @@ class Command(ProjectCommand):
             services.require(actor, register)
             books = services.read_files(files)
             services.refuse_passwords(register, books)
-            _, said = matchings.recall(register, books, asked)
+            _, said = saved_mappings.recall(register, books, asked)
             found = importing.interpret(register, books, said)
             _require_named(found, options)
             _require_placed(found, asked)
@@ -146,8 +146,10 @@ def _options(register: Register, options: dict[str, Any]) -> Options:
 def _operations(options: dict[str, Any], name: str) -> Iterator[dict[str, Any]]:
     for kind, where in _pairs(options, name, "carry=B"):
         sheet, _, cells = where.rpartition("!")
-        if kind not in Kind.values:
-            raise CommandError(f"「{kind}」という操作はありません。操作は：{'、'.join(Kind.values)}", returncode=USAGE)
+        if kind not in OperationKind.values:
+            raise CommandError(
+                f"「{kind}」という操作はありません。操作は：{'、'.join(OperationKind.values)}", returncode=USAGE
+            )
         try:
             yield Operation(kind, Range.parse(cells), sheet, undoes=name == "undo").as_json()
         except ValueError as error:
@@ -158,7 +160,7 @@ def _corrections(options: dict[str, Any], name: str, label: Callable[[str], str]
     for left, text in _pairs(options, name, "5:登録年月日=R3.4.1"):
         where, _, heading = left.replace("：", ":").rpartition(":")
         sheet, _, row = where.rpartition("!")
-        if (number := row_number(row)) is None:
+        if (number := parse_pk(row)) is None:
             raise CommandError("修正する行は、5:登録年月日=R3.4.1 のように番号で指定してください。", returncode=USAGE)
         yield {"sheet": sheet, "row": number, "column": label(heading), "text": text, "alike": name != "correct"}
 
@@ -172,7 +174,7 @@ def _pairs(options: dict[str, Any], name: str, example: str) -> Iterator[tuple[s
         yield left.strip(), right.strip()
 
 
-def _require_named(found: Understood, options: dict[str, Any]) -> None:
+def _require_named(found: ParsedImport, options: dict[str, Any]) -> None:
     """A misspelt heading or sheet would change nothing, unnoticed."""
     known = {name_key(text) for heading, source in found.sources.items() for text in (heading, source.parts[-1])}
     for heading, _ in _pairs(options, "map", ""):
@@ -186,14 +188,14 @@ def _require_named(found: Understood, options: dict[str, Any]) -> None:
             )
 
 
-def _require_placed(found: Understood, asked: Options) -> None:
+def _require_placed(found: ParsedImport, asked: Options) -> None:
     """As `_require_named`, for the sheets of operations and the rows of corrections."""
     sheets = [layout.name for layout in found.layouts]
     for name in {one.get("sheet", "") for one in asked.operations} - {"", *sheets}:
         raise CommandError(f"「{name}」というシートはありません。シートは：{'、'.join(sheets)}", returncode=USAGE)
     places = {(record.place.sheet, record.place.number) for record in found.records} if asked.corrections else set()
     for place in {(one["sheet"], one["row"]) for one in asked.corrections} - places:
-        raise CommandError(f"{Place(*place)}行目から始まる登録はありません。", returncode=USAGE)
+        raise CommandError(f"{RowLocation(*place)}行目から始まる登録はありません。", returncode=USAGE)
 
 
 def _write(register: Register, files: Files, options: Options, actor: Actor) -> None:
@@ -205,19 +207,21 @@ def _write(register: Register, files: Files, options: Options, actor: Actor) -> 
         apply_run(services.claim(run, actor=actor), actor=actor)
 
 
-def _row(where: Place | int) -> dict[str, Any]:
-    place = where.place if isinstance(where, Line) else where
+def _row(where: RowLocation | int) -> dict[str, Any]:
+    place = where.place if isinstance(where, RowNumber) else where
     if isinstance(place, int):
         return {"row": place}
     return {"row": place.number} | ({"sheet": place.sheet} if place.sheet else {})
 
 
-def _asked(where: Place | int, question: Question) -> dict[str, Any]:
+def _asked(where: RowLocation | int, question: Question) -> dict[str, Any]:
     return question.as_json(0) | _row(where)
 
 
 def _remarked(where: int, remark: Remark) -> dict[str, Any]:
-    facts = {name: value.place.number if isinstance(value, Line) else value for name, value in remark.facts.items()}
+    facts = {
+        name: value.place.number if isinstance(value, RowNumber) else value for name, value in remark.facts.items()
+    }
     return {**_row(where), "column": remark.column, "message": remark.message} | facts
 
 
@@ -233,11 +237,11 @@ def _refuse_all(checked: Checked, columns: list[Question]) -> None:
 
 
 def _answer(
-    found: Understood, options: Options, resource: RegisterResource, checked: Checked, *, is_strict: bool
+    found: ParsedImport, options: Options, resource: RegisterResource, checked: Checked, *, is_strict: bool
 ) -> dict[str, Any]:
     columns = report.column_questions(found, options)
     loose = [_asked(one.place, one.question) for one in found.loose if not one.question.is_risky]  # else in its rows
-    questions = [_asked(draft.line, one) for draft in checked.drafts for one in open_cells.of_draft(draft)]
+    questions = [_asked(draft.line, one) for draft in checked.drafts for one in unresolved_cells.of_draft(draft)]
     questions += [*loose, *(_asked(0, question) for question in columns)]
     if is_strict:
         _refuse_all(checked, columns)

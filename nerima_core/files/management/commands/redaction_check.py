@@ -8,7 +8,7 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
-from nerima_core.common import scratch
+from nerima_core.common import temp_files
 from nerima_core.common.commands import ProjectCommand
 from nerima_core.files import checks
 from nerima_core.files.errors import FileRefused
@@ -68,7 +68,7 @@ class Command(ProjectCommand):
             raise CommandError(
                 "--flatten には、元のPDFとは別のファイルを、存在するフォルダーに指定してください。", returncode=USAGE
             )
-        with scratch.folder() as folder:
+        with temp_files.folder() as folder:
             try:
                 copy = flatten(source.name, source.resolve(strict=True), folder, colour=in_colour, mono=mono)
             except UnsafeRedaction as refusal:
@@ -82,7 +82,7 @@ class Command(ProjectCommand):
 def _publish(copy: Path, out: Path) -> None:
     """Write `out` under no name and name it when it is whole, so that a killed command leaves no part of it."""
     try:
-        with scratch.whole_file(out, 0o666) as file, copy.open("rb") as source:
+        with temp_files.whole_file(out, 0o666) as file, copy.open("rb") as source:
             shutil.copyfileobj(source, file)
     except OSError as refusal:
         raise CommandError(f"「{out}」に書き込めません（{refusal.strerror}）。", returncode=USAGE) from refusal

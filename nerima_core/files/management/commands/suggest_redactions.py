@@ -9,14 +9,14 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from nerima_core.common.commands import ProjectCommand
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.decoding import decode
-from nerima_core.common.tables.shapes import TableError
 from nerima_core.files import checks
-from nerima_core.files.blackout.characters import PageText
-from nerima_core.files.blackout.originals import page_sizes
-from nerima_core.files.blackout.suggestions import Kind, Known, suggest
-from nerima_core.files.blackout.texts import missing_extras, read_pages
 from nerima_core.files.errors import FileRefused
+from nerima_core.files.redaction_engine.characters import PageText
+from nerima_core.files.redaction_engine.originals import page_sizes
+from nerima_core.files.redaction_engine.page_reader import missing_extras, read_pages
+from nerima_core.files.redaction_engine.suggestions import Known, SuggestionKind, suggest
 
 USAGE = 2
 _PARTIES = {"requester", "staff", "office", "third_parties"}
@@ -68,7 +68,7 @@ class Command(ProjectCommand):
 
 def _lines(found: dict[str, list[dict[str, Any]]]) -> str:
     lines = [
-        f"{name}\t{one['page']}ページ\t{Kind(one['kind']).label}\t{one['text']}"
+        f"{name}\t{one['page']}ページ\t{SuggestionKind(one['kind']).label}\t{one['text']}"
         for name, entries in found.items()
         for one in entries
     ]

@@ -2,7 +2,7 @@
 
 from django.db.backends.postgresql import base
 
-from nerima_core.history.databases.linking import LinkingWrapper
+from nerima_core.history.databases.commit_hooks import LinkingWrapper
 
 
 class DatabaseWrapper(LinkingWrapper, base.DatabaseWrapper):

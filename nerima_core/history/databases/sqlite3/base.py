@@ -9,7 +9,7 @@ from django.db.backends.sqlite3.features import DatabaseFeatures as SQLiteFeatur
 from django.db.backends.sqlite3.operations import DatabaseOperations as SQLiteOperations
 
 from nerima_core.history import triggers
-from nerima_core.history.databases.linking import LinkingWrapper
+from nerima_core.history.databases.commit_hooks import LinkingWrapper
 
 _MOST_COLUMNS = 2000  # of a result, by SQLite's default
 

@@ -9,12 +9,12 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from nerima_core.common.commands import ProjectCommand
+from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.decoding import decode
-from nerima_core.common.tables.shapes import TableError
 from nerima_core.history import keys
 from nerima_core.history.anchors import Anchor, NotAnAnchor
 from nerima_core.history.links import Link
-from nerima_core.history.verifying import verify
+from nerima_core.history.verification import verify
 
 
 class Command(ProjectCommand):

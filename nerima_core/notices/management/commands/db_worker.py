@@ -16,12 +16,12 @@ from django_tasks_db.management.commands import db_worker
 from django_tasks_db.models import DBTaskResult
 from django_tasks_db.utils import is_locked_database_exception
 
-from nerima_core.common import newer, shutdown
+from nerima_core.common import schema_version, shutdown
 from nerima_core.history import keys
 from nerima_core.notices import hourly, housekeeping, jobs, nightly, queue
 from nerima_core.notices.life import signs
 from nerima_core.notices.workers import queues, ticker
-from nerima_core.notices.workers.keeper import Keeper
+from nerima_core.notices.workers.supervisor import Keeper
 
 REFUSED = 3  # the exit status with which the server refuses, too
 
@@ -40,7 +40,7 @@ class Command(db_worker.Command):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Tidy up, then work until told to stop; who only empties the queue stays for no night."""
-        if refusals := newer.refusals():
+        if refusals := schema_version.refusals():
             raise CommandError(f"起動できません: {''.join(refusals)}", returncode=REFUSED)
         keys.require_fitting()
         _despite_locks(queue.recover_chores)

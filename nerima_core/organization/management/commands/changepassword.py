@@ -6,7 +6,7 @@ from django.core.exceptions import ValidationError
 from django.core.management.base import CommandError
 
 from nerima_core.common.commands import ProjectCommand
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import access_changes
 from nerima_core.organization.management.password_prompt import ask_password
 from nerima_core.organization.models import User

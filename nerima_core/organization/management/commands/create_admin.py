@@ -9,7 +9,7 @@ from django.db import transaction
 
 from nerima_core.common import municipality, publication
 from nerima_core.common.commands import ProjectCommand
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import services
 from nerima_core.organization.management.password_prompt import ask_password
 from nerima_core.organization.models import Department, DepartmentKind, Role, User

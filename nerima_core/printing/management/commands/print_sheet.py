@@ -8,7 +8,7 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.utils import timezone
 
-from nerima_core.common import scratch
+from nerima_core.common import temp_files
 from nerima_core.common.commands import ProjectCommand
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import checks, output, sheets
@@ -80,7 +80,7 @@ class Command(ProjectCommand):
 def _write(path: Path, content: bytes) -> None:
     """All or nothing: a file that is there stays as it was until the new one is complete."""
     try:
-        with scratch.whole_file(path, 0o666) as file:
+        with temp_files.whole_file(path, 0o666) as file:
             file.write(content)
     except OSError as error:
         reason = next((words for kind, words in REASONS.items() if isinstance(error, kind)), error.strerror)

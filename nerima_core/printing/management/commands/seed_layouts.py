@@ -4,9 +4,9 @@ from typing import Any
 
 from nerima_core.common import municipality
 from nerima_core.common.commands import ProjectCommand
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.printing.layout_localization import MODEL_WARD, PLACEHOLDER
 from nerima_core.printing.layouts import reword_layouts, seed_layouts
-from nerima_core.printing.rewording import MODEL_WARD, PLACEHOLDER
 
 
 class Command(ProjectCommand):

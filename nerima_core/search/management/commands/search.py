@@ -8,7 +8,7 @@ from typing import Any
 from django.utils import timezone
 
 from nerima_core.common.commands import ProjectCommand
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.search import marking, queries
 from nerima_core.search.models import SearchDocument
 

@@ -8,7 +8,7 @@ from django.db import transaction
 
 from nerima_core.common.commands import ProjectCommand
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import User
 from nerima_core.signin import methods, presenting, services
 

@@ -49,7 +49,7 @@ class Command(ProjectCommand):
                 raise CommandError("--years は、--rows、--site、--jobs、--save を付けずに指定してください。")
             self._print(self._compare_years(options["years"], options["rounds"]), options["format"])
             return
-        from nerima_privacy.bench import run, waits
+        from nerima_privacy.bench import job_contention, run
 
         rows, rounds = options["rows"], options["rounds"]
         try:
@@ -57,7 +57,7 @@ class Command(ProjectCommand):
                 machine = this_machine()
                 measure = run.site_lines if options["site"] else run.lines
                 if options["jobs"]:
-                    measure = waits.lines
+                    measure = job_contention.lines
                 result = Result.of(list(measure(rows, rounds)), rows=rows, rounds=rounds, machine=machine)
         except DatabaseError as error:
             raise CommandError(f"測定用のデータベースを使えません: {error}") from error
@@ -69,7 +69,7 @@ class Command(ProjectCommand):
     def _compare_years(self, years: int, rounds: int) -> Result:
         if not 1 <= years <= MOST_YEARS:
             raise CommandError(f"--years は 1 から {MOST_YEARS} までの数で指定してください。")
-        from nerima_privacy.bench.years import comparison
+        from nerima_privacy.bench.data_growth import comparison
 
         rounds = min(rounds, comparison.MOST_ROUNDS)
         try:

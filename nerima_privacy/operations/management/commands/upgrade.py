@@ -11,7 +11,7 @@ from django.db import DatabaseError
 from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 
-from nerima_core.common import newer, upgrade_marker
+from nerima_core.common import schema_version, upgrade_marker
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.errors import DomainError
 from nerima_privacy.operations import progress, upgrade
@@ -75,7 +75,7 @@ class Command(BaseCommand):
         except (DatabaseError, DomainError, OSError) as refusal:
             raise CommandError(f"更新前のバックアップに失敗しました。{UNCHANGED}{refusal}") from refusal
         self._say(f"更新前のバックアップ：{backup}")
-        return ALREADY if newer.is_migrated() else upgrade.way_back(backup, has_own_key=not recipients)
+        return ALREADY if schema_version.is_migrated() else upgrade.way_back(backup, has_own_key=not recipients)
 
     def _check(self, *, may_run: bool) -> None:
         results = list(report.results(one for one in report.BEFORE_UPGRADE if not (may_run and one.code == "stopped")))

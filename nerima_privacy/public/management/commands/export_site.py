@@ -5,11 +5,11 @@ from pathlib import Path
 
 from django.core.management.base import CommandError
 
-from nerima_core.common import scratch
+from nerima_core.common import temp_files
 from nerima_core.common.commands import ProjectCommand
 from nerima_core.files.services import staged
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM
+from nerima_core.history.write_context import SYSTEM
 from nerima_privacy.public.site import services
 
 
@@ -26,7 +26,7 @@ class Command(ProjectCommand):
         """The export also appears on the page 公表サイト, where its upload is recorded."""
         path = Path(options["file"])
         try:
-            with scratch.whole_file(path, mode=0o644) as file:
+            with temp_files.whole_file(path, mode=0o644) as file:
                 written = services.write_zip(file)
         except OSError as error:
             raise CommandError(f"{path} に出力できません（{error.strerror}）。出力先を確認してください。") from error

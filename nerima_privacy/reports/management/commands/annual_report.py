@@ -11,7 +11,7 @@ from django.utils import timezone
 from incidents.models import YearlyTable
 from nerima_core.common import fiscal_year
 from nerima_core.common.commands import ProjectCommand
-from nerima_core.common.tables.writing import csv_bytes
+from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import catalog, checks, output
 from nerima_core.printing.errors import MissingGlyphs

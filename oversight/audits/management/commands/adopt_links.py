@@ -10,7 +10,7 @@ from nerima_core.common.commands import ProjectCommand
 from nerima_core.history import keys
 from nerima_core.history.errors import DomainError
 from nerima_core.history.links import Link
-from oversight.audits.services.adopting import adopt_links
+from oversight.audits.services.trail_adoption import adopt_links
 from oversight.audits.trail.indexing import told
 
 SHOWN = 200

@@ -1,1 +1,4 @@
-"""What differs between the registers: the rows and the fields of an entry. Each module subclasses `base.Entry`."""
+"""What differs between the registers: the rows and the fields of an entry.
+
+Each module subclasses `base.RegisterEntry`.
+"""

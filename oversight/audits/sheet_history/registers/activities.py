@@ -7,7 +7,7 @@ from django.db.models import Exists, QuerySet
 from nerima_core.common.business_number import BusinessNumberError, parse
 from nerima_core.common.templatetags.wording import wareki_plain
 from nerima_core.organization.models import User
-from nerima_core.web.sheet_margins import SheetCells, read_sheet
+from nerima_core.web.sheet_cells import SheetCells, read_sheet
 from oversight.audits.sheet_history.fields import Snapshot, TracedField, plain
 from oversight.audits.sheet_history.registers.filed_entries import FiledEntry, custom_fields, declared_columns
 from registry.activities import sheets

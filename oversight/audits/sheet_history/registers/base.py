@@ -8,7 +8,7 @@ from datetime import date
 from django.db.models import QuerySet
 
 from nerima_core.history.versions import VersionModel
-from nerima_core.web.sheet_margins import SheetCells
+from nerima_core.web.sheet_cells import SheetCells
 from oversight.audits.sheet_history.approvals import PLAN_ACCEPTANCES, Request, plan_requests
 from oversight.audits.sheet_history.fields import TracedField
 from oversight.audits.sheet_history.writes import Write, read_writes
@@ -34,7 +34,7 @@ class Comment:
     fields: frozenset[str] = frozenset()  # those that the question of its place fills
 
 
-class Entry[Version: VersionModel](ABC):
+class RegisterEntry[Version: VersionModel](ABC):
     """`versions` are those that the reader may see."""
 
     register_name: str

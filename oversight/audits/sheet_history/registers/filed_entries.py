@@ -11,7 +11,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from oversight.audits.sheet_history.action_kinds import ActionKind
 from oversight.audits.sheet_history.fields import Snapshot, TracedField, column, plain
-from oversight.audits.sheet_history.registers.base import Comment, Entry
+from oversight.audits.sheet_history.registers.base import Comment, RegisterEntry
 from oversight.audits.sheet_history.writes import Write, read_writes
 from registry.activities.models import CustomField, FiledVersion
 from registry.activities.models.custom_fields import defined_fields
@@ -23,7 +23,7 @@ from registry.filing.states import UNDECIDED
 _OF_EACH_VERSION = ("starts_on", "abolished_on", "has_my_number")
 
 
-class FiledEntry[Filed: FiledVersion](Entry[Filed]):
+class FiledEntry[Filed: FiledVersion](RegisterEntry[Filed]):
     content_page: str
     comment_column: str
     declared: Sequence[EntryField]

@@ -7,7 +7,7 @@ from functools import partial
 
 from django.db.models import QuerySet
 
-from nerima_core.web.sheet_margins import SheetCells, read_sheet
+from nerima_core.web.sheet_cells import SheetCells, read_sheet
 from oversight.audits.sheet_history.fields import Snapshot, TracedField, column
 from oversight.audits.sheet_history.registers.filed_entries import FiledEntry, custom_fields, declared_columns
 from registry.file_register import sheets

@@ -11,14 +11,14 @@ from django.urls import reverse
 
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.sheet_margins import SheetCells, read_sheet
+from nerima_core.web.sheet_cells import SheetCells, read_sheet
 from oversight.audits.sheet_history.approvals import RENEWALS, Request, renewal_requests
 from oversight.audits.sheet_history.fields import Snapshot, TracedField, column, day_text
-from oversight.audits.sheet_history.registers.base import Comment, Entry, PageLink
+from oversight.audits.sheet_history.registers.base import Comment, PageLink, RegisterEntry
 from oversight.audits.sheet_history.writes import Write, read_writes
 from registry.filing.sheets.comment_base import CommentState
-from registry.records.filings.topics import column_of, day_field
-from registry.records.interview import script, stored
+from registry.records.filings.question_groups import column_of, day_field
+from registry.records.interview import question_definitions, stored_answers
 from registry.records.models import PeriodEnd, Proposal, RecordVersion, RenewalBatch, RenewalLine, ReviewComment
 from registry.records.models.parts import WithPeriod
 from registry.records.register.services.revisions import START_FIELDS
@@ -30,8 +30,8 @@ _DECISION_CELLS = {LINKAGE.code: "linked_on", OUTSOURCING.code: "council_date"}
 _OF_EACH_VERSION = ("changed_on", "contract_number", "clauses_signed_on")
 
 
-class RecordEntry(Entry[RecordVersion]):
-    """The versions come from `records.register.stories.visible_versions`."""
+class RecordEntry(RegisterEntry[RecordVersion]):
+    """The versions come from `records.register.record_history.visible_versions`."""
 
     def __init__(self, kind: RecordKind, versions: Sequence[RecordVersion], reader: User) -> None:
         super().__init__(versions)
@@ -66,7 +66,7 @@ class RecordEntry(Entry[RecordVersion]):
             yield TracedField("starts_on", "変更する日", "", _own_day, starts_blank=True)
 
     def _answers(self) -> Iterator[TracedField]:
-        for question in script.questions_for(self.kind.code):
+        for question in question_definitions.questions_for(self.kind.code):
             if question.choices:
                 read = partial(_answer_text, question)
                 yield TracedField(f"answer_{question.key}", question.label, question.cell, read, question.per_filing)
@@ -154,7 +154,7 @@ def _own_day(snapshot: Snapshot) -> str:
     return day_text(version.period_from or version.continues_from) if version.period_began else ""
 
 
-def _answer_text(question: script.Question, snapshot: Snapshot) -> str:
-    answer = stored.read(snapshot.version.serializable_value("answers")).get(question.key, [])
+def _answer_text(question: question_definitions.Question, snapshot: Snapshot) -> str:
+    answer = stored_answers.read(snapshot.version.serializable_value("answers")).get(question.key, [])
     chosen = [code for code in question.choices if code in answer]
-    return stored.words(question.key, chosen + [code for code in answer if code not in chosen])
+    return stored_answers.words(question.key, chosen + [code for code in answer if code not in chosen])

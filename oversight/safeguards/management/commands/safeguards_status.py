@@ -9,8 +9,8 @@ from django.utils import timezone
 
 from nerima_core.common.commands import ProjectCommand
 from nerima_core.common.year_input import requested_year
-from nerima_core.web.figures import STATE_LABELS
-from oversight.safeguards.board.rows import Row, read_board
+from nerima_core.web.linked_counts import STATE_LABELS
+from oversight.safeguards.board.rows import BoardRow, read_board
 from oversight.safeguards.models import Duty
 
 USAGE = 2
@@ -48,6 +48,6 @@ class Command(ProjectCommand):
         self.stdout.write(json.dumps(status, ensure_ascii=False, indent=2))
 
 
-def _department(row: Row) -> dict[str, Any]:
+def _department(row: BoardRow) -> dict[str, Any]:
     cells = {duty: {"state": row.cells[duty].state, "text": row.cells[duty].words} for duty in Duty.values}
     return {"name": row.department.name, "full_name": row.department.full_name, **cells}

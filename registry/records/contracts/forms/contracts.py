@@ -7,7 +7,7 @@ from django import forms
 from django.utils import timezone
 
 from nerima_core.common.municipality import localize
-from nerima_core.web.forms import StepForm, day_box
+from nerima_core.web.forms import StepForm, date_field
 from registry.records.contracts.services.contracts import has_contract
 from registry.records.contracts.subcontract_consents import open_consents
 from registry.records.models import OutsourcingVersion
@@ -28,7 +28,7 @@ def _consent_field(row: dict[str, str]) -> forms.Field:
     hint = "この契約で承諾した日を入力します。"
     if row["permitted_on"]:
         hint += f"空欄の場合は、{row['permitted_on']}を「前の契約での承諾」として記載します。"
-    return day_box(f"「{row['name']}」への再委託の承諾日", required=False, help_text=hint)
+    return date_field(f"「{row['name']}」への再委託の承諾日", required=False, help_text=hint)
 
 
 class ContractForm(StepForm):

@@ -4,13 +4,13 @@ from typing import Any
 
 from django import forms
 
-from nerima_core.common.forms import WardModelForm
-from nerima_core.web.forms import area
+from nerima_core.common.forms import ProjectModelForm
+from nerima_core.web.forms import textarea_widget
 from registry.records.contracts.services.partners import IDENTITY
 from registry.records.models import Partner
 
 
-class PartnerForm(WardModelForm):
+class PartnerForm(ProjectModelForm):
     """相手方: a new one, or one that stands."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
@@ -18,7 +18,7 @@ class PartnerForm(WardModelForm):
     class Meta:
         model = Partner
         fields = ["name", "address", "former_names", "certifications", "policies", "note"]
-        widgets = {"note": area(3)}
+        widgets = {"note": textarea_widget(3)}
         error_messages = {
             "name": {
                 "unique": "この名称の相手方は、台帳にあります。合併の場合は「合併・承継を登録」を使用してください。"

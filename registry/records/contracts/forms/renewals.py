@@ -8,12 +8,12 @@ from django import forms
 from django.forms.boundfield import BoundField
 
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.forms import WardForm
-from nerima_core.common.text import row_number
-from nerima_core.common.values.dates import Around, Side
+from nerima_core.common.forms import ProjectForm
+from nerima_core.common.text import parse_pk
+from nerima_core.common.values.dates import Around, DateDirection
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.history.facts import ChangedFact
-from nerima_core.web.forms import text_box
+from nerima_core.history.fact_snapshots import ChangedFact
+from nerima_core.web.forms import textarea_field
 from registry.records.contracts.services.renewals import TYPED, Mark, field_key
 from registry.records.contracts.yearly_contracts import (
     Contract,
@@ -23,10 +23,10 @@ from registry.records.contracts.yearly_contracts import (
     possible_successors,
     with_drafts,
 )
-from registry.records.importing.services.completing import missing_fields
+from registry.records.importing.services.completion import missing_fields
+from registry.records.linked_contracts.renewals import linkages_of
 from registry.records.models import LinkageVersion, OutsourcingVersion, RenewalBatch, RenewalLine
 from registry.records.models.renewals import RenewalChoice
-from registry.records.pairs.renewals import linkages_of
 
 _LINKAGE = "linkage"
 
@@ -51,10 +51,10 @@ class _DayNear(WholeDateField):
         self.expected = expected
 
     def parse(self, text: str, around: Around) -> PartialDate:
-        return super().parse(text, Around(self.expected, Side.EITHER))
+        return super().parse(text, Around(self.expected, DateDirection.EITHER))
 
 
-class RenewalForm(WardForm):
+class RenewalForm(ProjectForm):
     """The fields of a row are named after its record: 「choice_12」."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
@@ -81,7 +81,7 @@ class RenewalForm(WardForm):
         sheets = [*(one.record for one in contracts), *(line.draft for line in lines if line.draft)]
         self.fields["facts"].initial = digest([self.changes, [sheet.lock for sheet in sheets], sorted(self.linkages)])
         if any(one.next_period[0] < today for one in contracts):
-            self.fields["late_reason"] = text_box(
+            self.fields["late_reason"] = textarea_field(
                 "事後届出の理由",
                 rows=2,
                 required=False,
@@ -169,7 +169,7 @@ class RenewalForm(WardForm):
     @property
     def opened(self) -> int | None:
         """The contract whose button 変更内容を入力 was pressed."""
-        pressed = row_number(self.data.get("open", ""))
+        pressed = parse_pk(self.data.get("open", ""))
         return pressed if any(contract.record.pk == pressed for contract in self.contracts) else None
 
     def arguments(self) -> dict[str, Any]:

@@ -8,10 +8,10 @@ from django import forms
 from django.forms import BoundField
 
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.files.forms import CheckedFileField
-from nerima_core.web.forms import ECHO, Section, area
+from nerima_core.web.forms import ECHO, Section, textarea_widget
 from registry.records.contracts.contractor_checks import BEFORE_CHOOSING, CLAUSES
 from registry.records.contracts.forms.companies import COMPANY, CompanyField
 from registry.records.contracts.inspections import INSPECTION
@@ -31,7 +31,7 @@ def _rest_name(heading: str) -> str:
     return f"rest_met_{crc32(heading.encode())}"
 
 
-class SupervisionForm(WardForm):
+class SupervisionForm(ProjectForm):
     """監督の記録: one entry."""
 
     kind = forms.ChoiceField(
@@ -50,7 +50,7 @@ class SupervisionForm(WardForm):
     by_whom = forms.CharField(
         label="実施者", required=False, max_length=100, help_text=f"入力が必要な種類：{_asking('by_whom')}"
     )
-    text = forms.CharField(label="内容・結果", widget=area(5), validators=[long_text])
+    text = forms.CharField(label="内容・結果", widget=textarea_widget(5), validators=[long_text])
     optional_notes = {"by_whom": "検査と検証では必須", "count": "苦情では必須"}
 
     def __init__(
@@ -157,7 +157,7 @@ class CorrectSupervisionForm(SupervisionForm):
         required=False,
         help_text="誤って別の委託・結合に登録した場合など。履歴には残り、選択を外すと元に戻ります。",
     )
-    reason = forms.CharField(label="訂正の理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="訂正の理由", widget=textarea_widget(3), validators=[reason_text])
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, entry: SupervisionEntry, **kwargs: Any) -> None:

@@ -10,12 +10,12 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
 from registry.records.contracts.subcontract_consents import open_consents
-from registry.records.importing.services.completing import NOTHING_FILLED_IN
+from registry.records.importing.services.completion import NOTHING_FILLED_IN
 from registry.records.models import OutsourcingVersion, RecordVersion
-from registry.records.partners import open_partners
+from registry.records.partners import undecided_partners
 from registry.records.proposals.services.locks import locked_record
 from registry.records.register.services.errata import carry_into_change, columns_of
 from registry.records.sheets.kinds.base import is_empty
@@ -47,7 +47,7 @@ def open_fields(record: RecordVersion, names: Iterable[str] = (*SIGNING, *ENDING
 
 def open_at_signing(record: RecordVersion) -> list[str]:
     """Return the names of all that 契約内容の登録 still asks for."""
-    names = list(open_partners.FIELDS) if open_partners.may_be_named(record) else []
+    names = list(undecided_partners.FIELDS) if undecided_partners.may_be_named(record) else []
     if isinstance(record, OutsourcingVersion):
         names += [*open_fields(record, SIGNING), *open_consents(record)]
     return names
@@ -69,15 +69,15 @@ def record_contract(
 ) -> OutsourcingVersion:
     """Fill in a 未定 partner and empty fields. Raises DomainError, StaleEdit, ValidationError."""
     record = locked_record(record, actor, ACTION)
-    if not (has_contract(record) or open_partners.may_be_named(record)):
+    if not (has_contract(record) or undecided_partners.may_be_named(record)):
         raise DomainError(
             "契約内容を登録できるのは、受理または決定が済んだ外部委託記録票に限られます。その後に登録してください。"
         )
     record.check_lock(lock)
-    name = values.get("partner_name") if open_partners.may_be_named(record) else ""
+    name = values.get("partner_name") if undecided_partners.may_be_named(record) else ""
     if name:
-        write = Write(actor, ACTION, rules.RULES[ACTION].label)
-        open_partners.name_partner(record, name, values.get("partner_address", ""), write)
+        write = WriteContext(actor, ACTION, rules.RULES[ACTION].label)
+        undecided_partners.name_partner(record, name, values.get("partner_address", ""), write)
     is_filled = has_contract(record) and _fill_in(record, values, actor)
     if not (name or is_filled):
         raise DomainError(NOTHING_FILLED_IN)

@@ -9,16 +9,16 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from nerima_core.common.municipality import localize
-from nerima_core.common.rows import date_in
+from nerima_core.common.row_fields import date_in
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.strike_outs import StrikeOut
 from registry.records.models import Partner
-from registry.records.partners.events import change_details
 from registry.records.partners.locks import lock_partner_names
+from registry.records.partners.name_changes import change_details
 from registry.records.proposals.services.notifications import notify_of_partner_address, notify_of_partner_name
 from registry.records.sheets.kinds.base import partner_spelt_like
 
@@ -55,7 +55,7 @@ def edit_partner(partner: Partner, *, values: Mapping[str, Any], lock: int, on: 
     Raises StaleEdit when somebody saved in between, ValidationError for what the table refuses.
     """
     lock_partner_names()
-    partner = locked(partner, actor, "edit_partner")
+    partner = lock_and_authorize(partner, actor, "edit_partner")
     partner.check_lock(lock)
     if any(values[name] != getattr(partner, name) for name in IDENTITY if name in values):
         rules.require_action(actor, "rename_partner")

@@ -10,9 +10,9 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import BLANK, PartialDate, format_date
 from nerima_core.organization.models import User
+from registry.records.linked_contracts.changes import change_with, follow_days
 from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal, RecordVersion, RenewalLine
 from registry.records.models.renewals import RenewalChoice, holding_lines
-from registry.records.pairs.changes import change_with, follow_days
 from registry.records.proposals.services.drafting import edit_record, remove_record
 from registry.records.proposals.services.locks import lock_proposal
 from registry.records.proposals.services.steps import move

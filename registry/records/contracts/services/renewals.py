@@ -17,7 +17,7 @@ from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import paper_approvals, rules
 from nerima_core.organization.charge_holders import holders
-from nerima_core.organization.locks import lock_rows, locked
+from nerima_core.organization.locks import lock_and_authorize, lock_rows
 from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.models.departments import heir_for
 from nerima_core.organization.paper_approvals import PaperApproval
@@ -26,10 +26,10 @@ from registry.activities.models import Activity
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.services import renewal_drafts, renewal_effects
 from registry.records.contracts.yearly_contracts import Contract
+from registry.records.linked_contracts.renewals import linkages_of
+from registry.records.linked_contracts.services import pair
 from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal, RenewalBatch, RenewalLine
 from registry.records.models.renewals import BatchStatus, RenewalChoice
-from registry.records.pairs.renewals import linkages_of
-from registry.records.pairs.services import pair
 from registry.records.proposals.services.notifications import notify
 from registry.records.review.services.completeness import require_complete
 from registry.records.review.services.contradictions import contradictions
@@ -112,7 +112,7 @@ def _write_lines(
 @transaction.atomic
 def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
     """承認依頼. Raises DomainError, and ValidationError by `field_key`."""
-    batch = locked(batch, actor, "request_renewal")
+    batch = lock_and_authorize(batch, actor, "request_renewal")
     lines = _require_complete(batch)
     batch.status, batch.return_reason = BatchStatus.AWAITING_HEAD, ""
     for head in holders([Role.HEAD], timezone.localdate(), _department(batch, actor)):
@@ -125,7 +125,7 @@ def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
 @transaction.atomic
 def submit_renewal(batch: RenewalBatch, *, actor: User, on_paper: PaperApproval | None = None) -> RenewalBatch:
     """A head approves a draft without being asked; the trail says so. Raises as `request_renewal`."""
-    batch = locked(batch, actor, "submit_renewal")
+    batch = lock_and_authorize(batch, actor, "submit_renewal")
     _require_complete(batch)
     return _approve(batch, None, "submit_renewal", actor, on_paper)
 
@@ -138,7 +138,7 @@ def approve_renewal(
 
     `version`: `yearly_contracts.version_of` on the head's page. Raises DomainError.
     """
-    return _approve(locked(batch, actor, "approve_renewal"), version, "approve_renewal", actor, on_paper)
+    return _approve(lock_and_authorize(batch, actor, "approve_renewal"), version, "approve_renewal", actor, on_paper)
 
 
 def _approve(
@@ -172,7 +172,7 @@ def _approve(
 @transaction.atomic
 def return_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
     """差戻し: a draft again, with all that was typed."""
-    batch = locked(batch, actor, "return_renewal")
+    batch = lock_and_authorize(batch, actor, "return_renewal")
     batch.status, batch.return_reason = BatchStatus.DRAFT, reason
     notify([_department(batch, actor)], f"「{batch}」を課長が差し戻しました。", batch.get_absolute_url(), actor=actor)
     return _save(batch, "return_renewal", actor, reason)
@@ -181,7 +181,7 @@ def return_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalB
 @transaction.atomic
 def withdraw_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
     """取下げ before the approval; the contracts are a task again."""
-    batch = locked(batch, actor, "withdraw_renewal")
+    batch = lock_and_authorize(batch, actor, "withdraw_renewal")
     for line in yearly_contracts.marked_lines(batch):
         if line.proposal_id:
             renewal_drafts.discard_draft(line, actor, "withdraw_renewal", reason)
@@ -196,7 +196,7 @@ def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBat
     """承認の取消し: a draft again; see `renewal_effects.undo`. Raises DomainError."""
     department = _department(batch, actor)
     one_at_a_time(department)
-    batch = locked(batch, actor, "undo_renewal")
+    batch = lock_and_authorize(batch, actor, "undo_renewal")
     if other := yearly_contracts.open_batch(department, timezone.localdate()):
         raise DomainError(f"手続中の「{other}」があります。先に、その承認または取下げを行ってください。")
     lines = yearly_contracts.marked_lines(batch)
@@ -211,7 +211,7 @@ def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBat
 @transaction.atomic
 def undo_renewal_line(batch: RenewalBatch, *, line: int, reason: str, actor: User) -> RenewalBatch:
     """One unchanged contract is due again, and can be changed or ended. Raises as `undo_renewal`."""
-    batch = locked(batch, actor, "undo_renewal")
+    batch = lock_and_authorize(batch, actor, "undo_renewal")
     found = batch.lines.filter(pk=line, choice=RenewalChoice.RENEW, proposal__isnull=False).first()
     if found is None:
         raise DomainError("この契約は、更新されていません。年度更新のページで、現在の状態を確認してください。")

@@ -10,14 +10,14 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from registry.records.contracts.services.partners import require_new_name
 from registry.records.models import Partner
 from registry.records.partners.locks import lock_partner_names
 from registry.records.proposals.services.notifications import notify_of_partner
-from registry.records.register.present_names import names_of, naming_successors, succession_words, with_successors
+from registry.records.register.current_names import names_of, naming_successors, succession_words, with_successors
 
 NOT_RENAMED = "取り消す名称の変更がありません。名称や旧名称の誤りは、「編集」で修正してください。"
 
@@ -42,7 +42,7 @@ def succeed_partner(partner: Partner, *, successor: Partner, on: date, reason: s
 @transaction.atomic
 def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> Partner:
     """合併・承継の取消し. Raises DomainError."""
-    partner = locked(partner, actor, "undo_partner_succession")
+    partner = lock_and_authorize(partner, actor, "undo_partner_succession")
     if partner.successor is None:
         raise DomainError("この相手方には、合併・承継が登録されていません。")
     text = f"相手方「{partner}」から「{partner.successor}」への合併・承継の登録が取り消されました。"
@@ -60,7 +60,7 @@ def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Acto
     Raises StaleEdit, DomainError, ValidationError when another partner has taken the name since.
     """
     lock_partner_names()
-    partner = locked(partner, actor, "undo_partner_rename")
+    partner = lock_and_authorize(partner, actor, "undo_partner_rename")
     partner.check_lock(lock)
     wrong, before = partner.name, name_before(partner)
     if not before:

@@ -12,8 +12,8 @@ from django.utils import timezone
 from nerima_core.common.wareki import format_date
 from nerima_core.files.forms import Upload
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 from registry.filing.timeline import timeline_of
 from registry.records.contracts.services.supervision_files import attach_supervision_file
 from registry.records.models import RecordVersion, SupervisionEntry
@@ -66,7 +66,7 @@ def correct_supervision(
 
     Raises StaleEdit, DomainError, ValidationError.
     """
-    entry = locked(entry, actor, "correct_supervision")
+    entry = lock_and_authorize(entry, actor, "correct_supervision")
     entry.check_lock(lock)
     before = (entry.on, entry.kind == SELECTION)
     _fill(entry, values)

@@ -11,9 +11,9 @@ from nerima_core.files.models import StoredFile
 from nerima_core.files.purposes import Reach
 from nerima_core.files.services import store
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import User
 from registry.records.models import SupervisionEntry, SupervisionFile
 
@@ -30,7 +30,7 @@ def attach_supervision_file(
     entry: SupervisionEntry, *, upload: Upload, actor: Actor, title: str = ""
 ) -> SupervisionFile:
     """添付の追加; the same content again gives the first one back. Raises FileRefused, ValidationError."""
-    entry = locked(entry, actor, "attach_supervision_file")
+    entry = lock_and_authorize(entry, actor, "attach_supervision_file")
     digest = sha256(upload.content).hexdigest()
     there: SupervisionFile | None = entry.files.filter(file__digest=digest, is_removed=False).first()
     if there is not None:

@@ -8,7 +8,7 @@ from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
 from registry.records.contracts.forms.contracts import ContractForm
 from registry.records.contracts.services import contracts
-from registry.records.partners.open_partners import may_be_named
+from registry.records.partners.undecided_partners import may_be_named
 from registry.records.proposals.views.base import RecordFormView
 from registry.records.sheets.values import OPEN_END, written
 

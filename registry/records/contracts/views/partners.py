@@ -14,16 +14,16 @@ from django.utils.html import format_html
 from nerima_core.common.expressions import CountOf
 from nerima_core.history import changes
 from nerima_core.organization import rules
-from nerima_core.web.columns import Column, Kind, extra_column, words_column
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.columns import Column, ColumnKind, extra_column, words_column
 from nerima_core.web.filters import SearchFilter
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ServiceFormView
 from registry.records.contracts.forms.partners import PartnerForm
 from registry.records.contracts.services import partners, successions
 from registry.records.contracts.subcontractors import subcontracted_sheets
 from registry.records.models import Partner
 from registry.records.partners.affected_sheets import affected_sheets
-from registry.records.partners.stories import story_of
+from registry.records.partners.partner_history import story_of
 from registry.records.proposals.presenting import row_tables
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind
 
@@ -52,7 +52,7 @@ class PartnerListView(ListView):
             expression="name",
         ),
         Column("住所", lambda partner: partner.address_on(timezone.localdate()), expression="address"),
-        words_column("認証", lambda partner: [row["name"] for row in partner.certifications], kind=Kind.TEXT),
+        words_column("認証", lambda partner: [row["name"] for row in partner.certifications], kind=ColumnKind.TEXT),
         Column("承継先", lambda partner: partner.successor and partner.successor.name, expression="successor__name"),
     ]
     filters = [SearchFilter(label="名称または住所で検索", fields=("name", "address", "former_names"))]
@@ -65,7 +65,7 @@ class PartnerListView(ListView):
         counts = {f"{kind.short}の件数": partial(_count, kind, self.today) for kind in kinds}
         return [
             *self.columns,
-            *(extra_column(label, one, Kind.NUMBER, group="記録票") for label, one in counts.items()),
+            *(extra_column(label, one, ColumnKind.NUMBER, group="記録票") for label, one in counts.items()),
         ]
 
     def get_empty(self) -> dict[str, str]:

@@ -9,16 +9,16 @@ from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
 from django.utils.functional import cached_property
 
-from nerima_core.common.text import row_number
-from nerima_core.common.views import go_to
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect
 from nerima_core.history import changes
 from nerima_core.history.errors import StalePage
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import heir_for, successors_on
-from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.paper_approvals import PaperApprovalMixin, sent_approval
+from nerima_core.web.service_views import ActionView, ServiceFormView
 from registry.filing.procedure.later_writes import Scope
 from registry.filing.procedure.views import RemaindersMixin
 from registry.records.contracts import yearly_contracts
@@ -56,7 +56,7 @@ class RenewContractsView(ServiceFormView):
     def get_object(self) -> Department:
         found = self.departments
         if asked := self.request.GET.get("department"):
-            named = Department.objects.filter(pk=row_number(asked) or 0).first()
+            named = Department.objects.filter(pk=parse_pk(asked) or 0).first()
             found = [one for one in successors_on(named, self.today) if one in found] if named else []
         if not found:
             raise Http404
@@ -85,7 +85,7 @@ class RenewContractsView(ServiceFormView):
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if self.batch and self.batch.status == BatchStatus.AWAITING_HEAD:
-            return go_to(request, self.batch)
+            return htmx_redirect(request, self.batch)
         return super().get(request, *args, **kwargs)
 
     @transaction.atomic
@@ -218,7 +218,7 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
     def line(self) -> RenewalLine | None:
         """`?line=` names the one contract whose renewal is undone."""
         asked = self.request.GET.get("line")
-        return None if asked is None else get_object_or_404(self.object.lines, pk=row_number(asked) or 0)
+        return None if asked is None else get_object_or_404(self.object.lines, pk=parse_pk(asked) or 0)
 
     def get_explanation(self) -> str:
         if self.line is None:

@@ -3,13 +3,13 @@
 from django.db.models import QuerySet
 
 from nerima_core.organization import rules
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 from registry.filing.procedure.later_writes import Remainder
 from registry.records.contracts.services import successions
 from registry.records.contracts.views.partners import affected_context
 from registry.records.models import Partner
+from registry.records.register.current_names import bearing_present_name, naming_successors
 from registry.records.register.forms.reversals import SuccessionForm, UndoForm, UndoRenameForm
-from registry.records.register.present_names import bearing_present_name, naming_successors
 
 
 class PartnerStepView(ServiceFormView):

@@ -15,10 +15,10 @@ from nerima_core.history import changes
 from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.organization.lineage import Lineage
-from nerima_core.web.columns import DATE, NUMBER, Column, Kind
-from nerima_core.web.editing import ServiceFormView
-from nerima_core.web.figures import SECTION, SHOWN, STATE_FILTER, STATE_LABELS, overdue_before
+from nerima_core.web.columns import DATE, NUMBER, Column, ColumnKind
+from nerima_core.web.linked_counts import SECTION, SHOWN, STATE_FILTER, STATE_LABELS, overdue_before
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ServiceFormView
 from registry.records.contracts.contractor_checks import check_items, unmet_checks
 from registry.records.contracts.forms.companies import COMPANY
 from registry.records.contracts.forms.supervision import CorrectSupervisionForm, SupervisionForm
@@ -164,8 +164,8 @@ class SupervisionListView(ListView):
         Column("種類", "kind"),
         Column("所管課名", "department"),
         Column("相手方", "partner"),
-        Column("効力発生日", "since", "num", export_label="効力の始まった日", plain="since_on", kind=Kind.DATE),
-        Column("前回の検証", "last_review", "num", plain="last_review_on", kind=Kind.DATE),
+        Column("効力発生日", "since", "num", export_label="効力の始まった日", plain="since_on", kind=ColumnKind.DATE),
+        Column("前回の検証", "last_review", "num", plain="last_review_on", kind=ColumnKind.DATE),
     ]
     has_as_of = True
 
@@ -198,7 +198,9 @@ class InspectionListView(ListView):
             Column("期限", "deadline", DATE),
             Column("状態", self._state, "nowrap"),
             Column("実地検査", lambda one: INSPECTED[one.last_on is not None], "nowrap"),
-            Column("年度内の確認", lambda one: STATE_LABELS[state_in_year(one, self.day)], "nowrap", kind=Kind.CHOICE),
+            Column(
+                "年度内の確認", lambda one: STATE_LABELS[state_in_year(one, self.day)], "nowrap", kind=ColumnKind.CHOICE
+            ),
         ]
 
     def _state(self, inspection: Inspection) -> str:

@@ -9,7 +9,7 @@ from django.db.models.lookups import IsNull
 
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.columns import Column, Kind, extra_column
+from nerima_core.web.columns import Column, ColumnKind, extra_column
 from registry.records.contracts.inspections import INSPECTED, InspectionDays
 from registry.records.models import OutsourcingVersion
 from registry.records.sheets.regimes import is_under_act
@@ -38,7 +38,9 @@ def supervision_columns(user: User, day: date) -> list[Column]:
     columns = [extra_column("再委託", _SUBCONTRACTED, choices={None: "記載なし"}, group="契約")]
     if rules.may(user, "supervision"):
         columns.append(extra_column("実地検査", is_inspected, choices=INSPECTED, group="監督"))
-        columns.append(extra_column("前回の実地検査", lambda: in_sight(days().last_on()), Kind.DATE, group="監督"))
+        columns.append(
+            extra_column("前回の実地検査", lambda: in_sight(days().last_on()), ColumnKind.DATE, group="監督")
+        )
         if is_under_act(day):
-            columns.append(extra_column("実地検査の期限", due_on, Kind.DATE, group="監督"))
+            columns.append(extra_column("実地検査の期限", due_on, ColumnKind.DATE, group="監督"))
     return columns

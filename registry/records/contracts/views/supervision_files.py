@@ -7,8 +7,8 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from nerima_core.files.forms import AttachScanForm
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.service_views import ServiceFormView
 from registry.records.contracts.services import supervision_files as services
 from registry.records.contracts.services.supervision import newest_version
 from registry.records.models import SupervisionEntry

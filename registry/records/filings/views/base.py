@@ -8,7 +8,7 @@ from django.forms import BaseForm
 from django.http import HttpResponse
 from django.urls import reverse
 
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
@@ -16,8 +16,8 @@ from nerima_core.organization.models import User
 from registry.filing.views.cells import CellView
 from registry.records.filings.forms import CellForm
 from registry.records.filings.links import question_url
+from registry.records.linked_contracts.sheets import paired_among
 from registry.records.models import Partner, Proposal, RecordVersion
-from registry.records.pairs.sheets import paired_among
 from registry.records.review.services.remarks import successor_grounds
 from registry.records.sheets.kinds import kind_of
 from registry.records.sheets.stale import in_words_of
@@ -62,7 +62,7 @@ class RecordCellView(CellView[RecordVersion]):
         """Stay at the top where the page says more than "saved", since the cell would scroll that out of view."""
         url = self.finish(result)
         has_warnings = len(messages.get_messages(self.request)) > 1
-        return go_to(self.request, url.partition("#")[0] if has_warnings else url)
+        return htmx_redirect(self.request, url.partition("#")[0] if has_warnings else url)
 
     def page_context(self, form: BaseForm) -> dict[str, object]:
         names = self.question.page.names

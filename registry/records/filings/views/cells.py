@@ -7,10 +7,10 @@ from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.views.decorators.http import require_POST, require_safe
 
-from nerima_core.common.boxes import typed_in
-from nerima_core.common.text import row_number
-from nerima_core.common.views import go_to
-from nerima_core.history import overwrites
+from nerima_core.common.field_values import typed_in
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect
+from nerima_core.history import lost_updates
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from registry.filing.sheets.comment_base import CommentState
@@ -19,9 +19,9 @@ from registry.filing.views.replies import ReplyView
 from registry.records.filings import services
 from registry.records.filings.comments import place_comments
 from registry.records.filings.forms import CellForm
+from registry.records.filings.legacy_buffers import discard_text
 from registry.records.filings.links import sheet_url
-from registry.records.filings.topics import CHANGE_DAY, CHOICE, Topic, column_of, find_topic
-from registry.records.filings.unsaved import discard_text
+from registry.records.filings.question_groups import CHANGE_DAY, CHOICE, Topic, column_of, find_topic
 from registry.records.filings.views.base import RecordCellView, cell_url, filing_url
 from registry.records.interview.duplicates import warn_of_duplicates
 from registry.records.interview.warnings import tell_of_added_sheets, warn_of_sentences, warn_of_spare_sheets
@@ -37,7 +37,7 @@ from registry.records.sheets.views.closing import answer_closed
 def open_sheet(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpResponse:
     record = rules.find(records_of(kind), request.user, "open_sheet", pk=pk)
     number = record.proposal.records().index(record) + 1
-    return go_to(request, f"{filing_url(request.user, record.proposal)}?sheet={number}")
+    return htmx_redirect(request, f"{filing_url(request.user, record.proposal)}?sheet={number}")
 
 
 @require_POST
@@ -45,7 +45,7 @@ def discard_buffer(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpR
     record = rules.find(records_of(kind), request.user, "discard_buffer", pk=pk)
     discard_text(request.user, record)
     messages.success(request, "一時保存を破棄しました。")
-    return go_to(request, sheet_url(record))
+    return htmx_redirect(request, sheet_url(record))
 
 
 @require_POST
@@ -53,7 +53,7 @@ def remove_record(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpRe
     record = rules.find(records_of(kind), request.user, "remove_record", pk=pk)
     drafting.remove_record(record, actor=request.user)
     messages.success(request, "記録票を削除しました。元に戻す場合は、「変更履歴」を開いてください。")
-    return go_to(request, "view_proposal", pk=record.proposal_id)
+    return htmx_redirect(request, "view_proposal", pk=record.proposal_id)
 
 
 class AnswerCellView(RecordCellView):
@@ -101,7 +101,7 @@ class AnswerCellView(RecordCellView):
         own = [comment for comment in waiting if comment.is_about(record) and column_of(comment.field) in names]
         return place_comments(record.proposal, self.records, own)
 
-    def guarded_columns(self, form: BaseForm) -> overwrites.IsGuarded:
+    def guarded_columns(self, form: BaseForm) -> lost_updates.IsGuarded:
         columns = {*self.question.values, "answers"}
         return lambda row, name: row == self.object and name in columns
 
@@ -135,7 +135,7 @@ class ReplyOnProposalView(DraftFormView, ReplyView):
     part_label = "コメントへの回答"
 
     def get_comment_id(self) -> int:
-        return row_number(self.request.GET.get("comment", "")) or 0
+        return parse_pk(self.request.GET.get("comment", "")) or 0
 
     def get_proposal(self) -> Proposal:
         return self.object

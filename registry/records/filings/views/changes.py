@@ -15,8 +15,8 @@ from registry.filing.views.cells import ChangeView
 from registry.records.filings import services
 from registry.records.filings.forms import ChangeForm
 from registry.records.filings.links import question_url
+from registry.records.filings.question_groups import Topic, extension_topic, find_topic
 from registry.records.filings.sheets import RecordSheet
-from registry.records.filings.topics import Topic, extension_topic, find_topic
 from registry.records.filings.views.base import RecordCellView
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.record_versions import under_way

@@ -4,11 +4,11 @@ from typing import Any
 
 from django import forms
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.validators import text_up_to
 from nerima_core.files.forms import CheckedFileField
 from nerima_core.printing.models import SheetLayout
-from nerima_core.web.forms import text_box
+from nerima_core.web.forms import textarea_field
 from registry.records.models import Attachment, Checklist, Paper
 from registry.records.models.papers import MAX_ATTACHMENT
 from registry.records.papers.attaching import PURPOSE
@@ -17,10 +17,10 @@ from registry.records.papers.services.paper_parts import Answer
 from registry.records.papers.services.policies import Policy
 
 
-class AttachmentForm(WardForm):
+class AttachmentForm(ProjectForm):
     """添付資料の編集."""
 
-    text = text_box(
+    text = textarea_field(
         "内容",
         rows=20,
         required=False,
@@ -42,7 +42,7 @@ class AttachmentForm(WardForm):
         self.order_fields(self.field_order)
 
 
-class PoliciesForm(WardForm):
+class PoliciesForm(ProjectForm):
     """相手方の文書の添付."""
 
     names = forms.MultipleChoiceField(label="文書", widget=forms.CheckboxSelectMultiple)
@@ -56,7 +56,7 @@ class PoliciesForm(WardForm):
         self.fields["lock"].initial = paper.lock
 
 
-class ChecklistForm(WardForm):
+class ChecklistForm(ProjectForm):
     """別紙チェックリストの記入: an answer and a word to each item of the layout."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)

@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.forms.boundfield import BoundField
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import User
@@ -29,7 +29,7 @@ class PaperChoice(forms.ModelChoiceField):
         return f"{paper}（{format_date(day)}）" if day else f"{paper}（下書き）"
 
 
-class CreatePaperForm(WardForm):
+class CreatePaperForm(ProjectForm):
     """資料の追加: its kind, and the earlier paper that it starts from."""
 
     layout = forms.ChoiceField(label="資料の種類", widget=forms.RadioSelect)
@@ -71,7 +71,7 @@ class SectionRow:
     old: BoundField | None
 
 
-class PaperForm(WardForm):
+class PaperForm(ProjectForm):
     """資料の編集: `paper` as it stands, or with `data`."""
 
     title = forms.CharField(

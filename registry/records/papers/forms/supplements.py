@@ -2,15 +2,15 @@
 
 from typing import Any
 
-from nerima_core.web.forms import StepForm, day_box, text_box
+from nerima_core.web.forms import StepForm, date_field, textarea_field
 from registry.records.models import Proposal
 
 
 class RequestPaperForm(StepForm):
     """資料の提出依頼."""
 
-    due_on = day_box("提出期限")
-    text = text_box("依頼の内容", rows=4, required=False)
+    due_on = date_field("提出期限")
+    text = textarea_field("依頼の内容", rows=4, required=False)
 
     @staticmethod
     def of(proposal: Proposal) -> dict[str, Any]:

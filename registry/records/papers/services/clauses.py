@@ -4,7 +4,7 @@ from django.db import transaction
 
 from nerima_core.files.forms import Upload
 from nerima_core.files.services import store
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.records.models import Attachment, RecordVersion
 from registry.records.papers.attaching import PURPOSE
 from registry.records.papers.clauses import NAME

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from django.db import transaction
 
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.paste_cleanup import clean
 from registry.records.models import Paper
 from registry.records.papers.services.papers import keep_rows, lock_paper
 from registry.records.register.services.errata import NOTHING_CORRECTED, NotASlip, carry_into_copies, with_evidence
@@ -69,7 +69,7 @@ def correct_paper(
         section.store_as(actor, action="correct_paper", reason=reason, text=right)
     if title is not None:
         paper.title = clean(title)
-    keep_rows(paper, layout=layout, write=Write(actor, "correct_paper", reason))
+    keep_rows(paper, layout=layout, write=WriteContext(actor, "correct_paper", reason))
     paper.lock += 1
     paper.store_as(actor, action="correct_paper", reason=reason)
     return CorrectedPaper(paper, carry_into_copies(paper, changed, actor=actor, reason=reason))

@@ -8,9 +8,9 @@ from django.db import transaction
 
 from nerima_core.files.forms import Upload
 from nerima_core.files.services import store
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.printing.models import SheetLayout
 from registry.records.models import Attachment, Checklist, ChecklistAnswer, PaperAttachment
 from registry.records.papers.attaching import PURPOSE
@@ -35,7 +35,7 @@ def edit_attachment(
     Raises StaleEdit, ValidationError, and the FileRefused that says what is wrong with the upload.
     """
     lock_proposal(attachment.proposal)
-    attachment = locked(attachment, actor, "edit_attachment")
+    attachment = lock_and_authorize(attachment, actor, "edit_attachment")
     attachment.check_lock(lock)
     attachment.text, attachment.is_third_party = text, is_third_party
     if upload is not None:
@@ -51,7 +51,7 @@ def own_attachment(row: PaperAttachment, *, actor: Actor) -> Attachment:
     rules.require(actor, "own_attachment", row.paper)
     if not is_shared(row):
         return row.attachment
-    return own_copy(row, Write(actor, "own_attachment", ""))
+    return own_copy(row, WriteContext(actor, "own_attachment", ""))
 
 
 def is_shared(row: PaperAttachment) -> bool:
@@ -76,7 +76,7 @@ def edit_checklist(
 ) -> Checklist:
     """別紙チェックリストの記入: the answers that differ from what stands there. Raises StaleEdit, ValidationError."""
     lock_proposal(checklist.paper.proposal)
-    checklist = locked(checklist, actor, "edit_checklist")
+    checklist = lock_and_authorize(checklist, actor, "edit_checklist")
     checklist.check_lock(lock)
     standing = {answer.item: answer for answer in checklist.answers.all()}
     items = {item["key"] for item in layout.wording["items"]} | standing.keys()

@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Mapping
 from difflib import SequenceMatcher
 
-from nerima_core.history.writing import Write
-from registry.filing.procedure.version_writes import store
+from nerima_core.history.write_context import WriteContext
+from registry.filing.procedure.version_writes import validate_and_save
 from registry.records.models import Attachment, Paper, PaperAttachment
 from registry.records.papers.extracting import (
     FoundAttachment,
@@ -16,7 +16,7 @@ from registry.records.papers.extracting import (
 ALIKE = 0.6
 
 
-def keep_attachments(paper: Paper, text: str, texts: Iterable[str], write: Write) -> bool:
+def keep_attachments(paper: Paper, text: str, texts: Iterable[str], write: WriteContext) -> bool:
     """Write the attachments that `text` names, and the figures in `texts`, those of all sections.
 
     Of an attachment that serves another paper of the department, a reference. A line that was reworded keeps what is
@@ -41,10 +41,10 @@ def keep_attachments(paper: Paper, text: str, texts: Iterable[str], write: Write
             in_text=found.in_text,
         )
         if row.pk is None or row.position != position:
-            store(row, write, position=position)
+            validate_and_save(row, write, position=position)
             written = True
     for row in standing.values():
-        store(row, write, is_removed=True)
+        validate_and_save(row, write, is_removed=True)
         written = True
     return written
 
@@ -74,16 +74,16 @@ def _reworded(
     return kept
 
 
-def _rename(row: PaperAttachment, name: str, write: Write) -> None:
+def _rename(row: PaperAttachment, name: str, write: WriteContext) -> None:
     """The attachment under its new name; what other papers have too stays, and this one gets its own."""
     attachment = row.attachment
     if attachment.proposal_id != row.paper.proposal_id or attachment.papers.in_use().exclude(pk=row.pk).exists():
         own_copy(row, write, name=name)
         return
-    store(attachment, write, name=name, lock=attachment.lock + 1)
+    validate_and_save(attachment, write, name=name, lock=attachment.lock + 1)
 
 
-def own_copy(row: PaperAttachment, write: Write, *, name: str = "") -> Attachment:
+def own_copy(row: PaperAttachment, write: WriteContext, *, name: str = "") -> Attachment:
     """The content of a shared attachment as one of the paper's own file, and the paper's line tied to it."""
     shared = row.attachment
     own = Attachment(
@@ -95,16 +95,16 @@ def own_copy(row: PaperAttachment, write: Write, *, name: str = "") -> Attachmen
         is_third_party=shared.is_third_party,
         source_note=shared.source_note,
     )
-    store(own, write)
-    store(row, write, attachment=own)
+    validate_and_save(own, write)
+    validate_and_save(row, write, attachment=own)
     return own
 
 
-def _attachment(paper: Paper, found: FoundAttachment, write: Write) -> Attachment:
+def _attachment(paper: Paper, found: FoundAttachment, write: WriteContext) -> Attachment:
     """The one that the paper means: of its own file, or for 「同一のため省略」 the department's newest."""
     same_name = Attachment.objects.filter(name=found.name).order_by("-pk")
     others = same_name.filter(proposal__department=paper.proposal.department).exclude(proposal=paper.proposal)
     known = (others.first() if found.is_omitted else None) or same_name.filter(proposal=paper.proposal).first()
     if known is not None:
         return known
-    return store(Attachment(proposal=paper.proposal, name=found.name), write)
+    return validate_and_save(Attachment(proposal=paper.proposal, name=found.name), write)

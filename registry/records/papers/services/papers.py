@@ -9,11 +9,11 @@ from uuid import uuid4
 from django.db import transaction
 
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.cleaning import clean
+from nerima_core.printing.prose.paste_cleanup import clean
 from registry.records.models import Attachment, Checklist, Paper, PaperSection, Proposal
 from registry.records.papers.layouts import checklists_of, first_texts, sections_of, with_current_defaults
 from registry.records.papers.measure_texts import measure_texts
@@ -52,7 +52,7 @@ def create_paper(
 
     Attachments are read from the texts when somebody saves them.
     """
-    proposal = locked(proposal, actor, "create_paper")
+    proposal = lock_and_authorize(proposal, actor, "create_paper")
     paper = Paper(proposal=proposal, made_on=made_on, token=uuid4(), source_note=source_note)
     return begin_paper(paper, layout=layout, copy_of=copy_of, actor=actor, action="create_paper")
 
@@ -116,7 +116,7 @@ def edit_paper(paper: Paper, *, layout: SheetLayout, entry: PaperEntry, lock: in
     paper.heading_choices = {key: number for key, number in entry.choices.items() if number}
     paper.marks_changes, paper.baseline_name = entry.marks_changes, entry.baseline_name.strip()
     written = _write_sections(paper, entry.texts, entry.old_texts, actor, "edit_paper")
-    written |= keep_rows(paper, layout=layout, write=Write(actor, "edit_paper", ""))
+    written |= keep_rows(paper, layout=layout, write=WriteContext(actor, "edit_paper", ""))
     if written or _fields(paper) != before:
         paper.lock += 1
         paper.store_as(actor, action="edit_paper")
@@ -162,7 +162,7 @@ def _write_sections(
     return written
 
 
-def keep_rows(paper: Paper, *, write: Write, layout: SheetLayout | None = None) -> bool:
+def keep_rows(paper: Paper, *, write: WriteContext, layout: SheetLayout | None = None) -> bool:
     """添付資料 as the texts say; part of a step that has asked the table and locked the paper."""
     wording = (layout or layout_of(paper)).wording
     texts = dict(PaperSection.objects.filter(paper=paper).values_list("key", "text"))

@@ -9,11 +9,11 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import about, mailable, named
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Role
 from nerima_core.printing.models import SheetLayout
 from registry.records.models import Paper, Proposal
@@ -32,7 +32,7 @@ class DueInThePast(DomainError):
 @transaction.atomic
 def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str = "") -> Proposal:
     """Request a paper; until it submits, the department may add and edit supplements. Raises DueInThePast."""
-    proposal = locked(proposal, actor, "request_paper")
+    proposal = lock_and_authorize(proposal, actor, "request_paper")
     if due_on < timezone.localdate():
         raise DueInThePast
     if (proposal.paper_due_on, proposal.paper_request) != (due_on, text):
@@ -45,7 +45,7 @@ def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str =
 @transaction.atomic
 def cancel_paper_request(proposal: Proposal, *, actor: Actor) -> Proposal:
     """End the request without a submission; what the department has written stays."""
-    proposal = locked(proposal, actor, "cancel_paper_request")
+    proposal = lock_and_authorize(proposal, actor, "cancel_paper_request")
     if proposal.paper_due_on is not None:
         proposal.store_as(actor, action="cancel_paper_request", paper_due_on=None, paper_request="")
         tell_department(proposal, "の資料の提出依頼が取り消されました。", actor=actor)
@@ -55,7 +55,7 @@ def cancel_paper_request(proposal: Proposal, *, actor: Actor) -> Proposal:
 @transaction.atomic
 def supplement_paper(proposal: Proposal, *, layout: SheetLayout, actor: Actor, copy_of: Paper | None = None) -> Paper:
     """Add a paper to an accepted proposal. It is dated today, whenever the proposal was submitted."""
-    proposal = locked(proposal, actor, "supplement_paper")
+    proposal = lock_and_authorize(proposal, actor, "supplement_paper")
     paper = Paper(proposal=proposal, made_on=timezone.localdate(), token=uuid4(), is_supplement=True)
     return begin_paper(paper, layout=layout, copy_of=copy_of, actor=actor, action="supplement_paper")
 
@@ -63,7 +63,7 @@ def supplement_paper(proposal: Proposal, *, layout: SheetLayout, actor: Actor, c
 @transaction.atomic
 def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
     """Answer the request and notify the secretariat. Raises DomainError."""
-    proposal, today = locked(proposal, actor, "submit_papers"), timezone.localdate()
+    proposal, today = lock_and_authorize(proposal, actor, "submit_papers"), timezone.localdate()
     papers = list(proposal.papers.in_use().filter(is_supplement=True))
     if not papers:
         raise DomainError("提出する資料がありません。「資料を追加」で作成してから提出してください。")

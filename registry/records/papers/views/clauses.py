@@ -3,7 +3,7 @@
 from typing import Any
 
 from nerima_core.files.errors import FileRefused
-from nerima_core.web.editing import ActionView
+from nerima_core.web.service_views import ActionView
 from registry.records.filings.links import sheet_url
 from registry.records.papers import clauses
 from registry.records.papers.forms.clauses import ClausesForm

@@ -10,13 +10,13 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_POST
 
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.files.errors import FileRefused
 from nerima_core.files.gate.queries import flagged
 from nerima_core.organization import rules
 from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.sheets import sheet_pdf
 from registry.records.models import Attachment, Checklist, Paper, PaperAttachment
 from registry.records.papers.forms.paper_parts import AttachmentForm, ChecklistForm, PoliciesForm
@@ -69,7 +69,7 @@ def own_attachment(request: HttpRequest, pk: int) -> HttpResponse:
     rules.find(Paper.objects.in_use(), request.user, "own_attachment", pk=row.paper_id)
     own = services.own_attachment(row, actor=request.user)
     messages.success(request, "この資料専用の添付にしました。他の資料の添付は変わりません。")
-    return go_to(request, "edit_attachment", pk=own.pk)
+    return htmx_redirect(request, "edit_attachment", pk=own.pk)
 
 
 class AttachPoliciesView(ServiceFormView):

@@ -11,16 +11,16 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
-from nerima_core.common.views import answer_form, go_to
+from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.files.gate.queries import flagged
 from nerima_core.history import changes, conflicts
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
 from nerima_core.printing import output, sheets
-from nerima_core.printing.answering import answer_pdf
 from nerima_core.printing.models import SheetLayout
-from nerima_core.web.editing import ActionView, ServiceFormView
+from nerima_core.printing.responses import pdf_response
+from nerima_core.web.service_views import ActionView, ServiceFormView
 from nerima_core.web.word import sheet_word
 from registry.records.interview.unconfirmed import left_for_paper
 from registry.records.models import Paper, PaperAttachment
@@ -151,9 +151,9 @@ def _save_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
         else:
             buffering.forget(request.user, paper)
             messages.success(request, "資料を保存しました。")
-            return go_to(request, chosen_url(request, paper.proposal) or reverse("edit_paper", args=[paper.pk]))
+            return htmx_redirect(request, chosen_url(request, paper.proposal) or reverse("edit_paper", args=[paper.pk]))
     context = _context(paper, layout, form) | {"buffer": None, "differences": stale}
-    return answer_form(request, "records/edit_paper.html", context, invalid=True)
+    return render_form(request, "records/edit_paper.html", context, invalid=True)
 
 
 def _lines(paper: Paper) -> list[PaperAttachment]:
@@ -199,7 +199,7 @@ def discard_paper_buffer(request: HttpRequest, pk: int) -> HttpResponse:
     paper = rules.find(_PAPERS, request.user, "discard_paper_buffer", pk=pk)
     buffering.forget(request.user, paper)
     messages.success(request, "一時保存を破棄し、保存済みの内容に戻しました。")
-    return go_to(request, "edit_paper", pk=pk)
+    return htmx_redirect(request, "edit_paper", pk=pk)
 
 
 class RemovePaperView(ActionView):
@@ -217,7 +217,7 @@ def print_paper(request: HttpRequest, pk: int) -> HttpResponse:
     paper = rules.find(_PAPERS, request.user, "print_paper", pk=pk)
     paper.printed_number = request.GET.get("number", "").strip()[:MAX_NUMBER]
     today, whole = timezone.localdate(), request.GET.get("whole") == "1"
-    return answer_pdf(
+    return pdf_response(
         request,
         partial(print_packet, paper, today) if whole else partial(output.print_one, sheets.get(PAPER), paper, today),
         name=f"paper-{paper.pk}",

@@ -1,6 +1,6 @@
 """Pages for papers after the acceptance: request, add, submit."""
 
-from nerima_core.web.editing import ActionView
+from nerima_core.web.service_views import ActionView
 from registry.records.papers.forms.supplements import RequestPaperForm
 from registry.records.papers.services import supplements as services
 from registry.records.papers.views.papers import CreatePaperView

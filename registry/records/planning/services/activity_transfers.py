@@ -1,7 +1,8 @@
 """How proposals and records go with a business that is transferred.
 
 An open proposal of that business alone is filed under the new department. For all other rows, in whatever state,
-`registry.transfers.holders` computes who answers, and `_follow` stores that answer; what they print stays.
+`registry.transfers.responsible_departments` computes who answers, and `_follow` stores that answer; what they print
+stays.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -15,11 +16,17 @@ from django.db.models import Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.models.departments import heir_for
 from nerima_core.organization.reassignment import Transferring
 from registry.activities.models import ActivityTransfer
-from registry.activities.transfers.holders import heirs_of, line_of, split_heirs, split_heirs_of_each, with_successors
+from registry.activities.transfers.responsible_departments import (
+    heirs_of,
+    line_of,
+    split_heirs,
+    split_heirs_of_each,
+    with_successors,
+)
 from registry.activities.transfers.splits import ACTION, REASON, follow_moved_work
 from registry.records.models import Inquiry, OutOfPurposeUseVersion, Proposal, RecordVersion, RenewalBatch
 from registry.records.models.renewals import OPEN, BatchStatus
@@ -33,7 +40,7 @@ _KEPT = ("fiscal_year", "status", "written_by_id", "return_reason", "late_reason
 
 
 def follow_transfer(
-    transfer: ActivityTransfer, heirs: Mapping[int, int], write: Write, **kwargs: object
+    transfer: ActivityTransfer, heirs: Mapping[int, int], write: WriteContext, **kwargs: object
 ) -> list[Proposal | RecordVersion]:
     """Receives `activity_moved`."""
     if transfer.is_undone:
@@ -41,7 +48,7 @@ def follow_transfer(
     return list(_follow(transfer.activity_id, heirs, write))
 
 
-def follow_split(activity: int, heirs: Mapping[int, int], write: Write, **kwargs: object) -> None:
+def follow_split(activity: int, heirs: Mapping[int, int], write: WriteContext, **kwargs: object) -> None:
     """Receives `activity_split`. Its lines of an open 年度更新 go into one of the half's, in the same state."""
     list(_follow(activity, heirs, write))
     batches = RenewalBatch.objects.filter(status__in=OPEN)
@@ -67,7 +74,7 @@ def follow_link(record: RecordVersion, actor: Actor) -> None:
     if record.activity_id and (owner := record.owner).valid_to:
         half = split_heirs(record.activity_id).get(owner.pk)
         if half and heir_for(actor, owner, timezone.localdate()).pk in (half, owner.pk):
-            follow_moved_work(Write(actor, ACTION, REASON), record.activity_id)
+            follow_moved_work(WriteContext(actor, ACTION, REASON), record.activity_id)
             record.refresh_from_db()
 
 
@@ -75,12 +82,12 @@ def follow_link(record: RecordVersion, actor: Actor) -> None:
 def follow_past_transfers(*, actor: Actor, activities: Collection[int] | None = None) -> None:
     """For rows that no transfer has seen: migrated ones, and those of earlier releases. None: of all businesses."""
     moved = set(ActivityTransfer.objects.completed().values_list("activity", flat=True))
-    write = Write(actor, "complete_activity_transfer", "移管した業務の所管課に合わせるため")
+    write = WriteContext(actor, "complete_activity_transfer", "移管した業務の所管課に合わせるため")
     for activity in sorted(moved if activities is None else moved.intersection(activities)):
         list(_follow(activity, heirs_of(activity), write))
 
 
-def _follow(activity: int, heirs: Mapping[int, int], write: Write) -> Iterator[Proposal | RecordVersion]:
+def _follow(activity: int, heirs: Mapping[int, int], write: WriteContext) -> Iterator[Proposal | RecordVersion]:
     """Yields the rows that were not yet where `heirs` says."""
     for proposal in _naming(activity):  # first, because one that is open again is filed anew
         if activity in (named := {record.activity_id for record in proposal.records(_activity_only)}):
@@ -107,7 +114,7 @@ def _common_half(proposal: Proposal, activities: set[int | None]) -> int | None:
     return halves.pop() if len(halves) == 1 else None
 
 
-def _give_back(transfer: ActivityTransfer, write: Write) -> None:
+def _give_back(transfer: ActivityTransfer, write: WriteContext) -> None:
     """What has come to the new department since the transfer was entered, and is in no undo log."""
     activity, takers = transfer.activity_id, with_successors(transfer.target)
     entered = transfer.entered_at
@@ -132,7 +139,7 @@ def _uses(activity: int, departments: Collection[int]) -> QuerySet:
     return rows.select_for_update().order_by("pk")
 
 
-def _store(row: Any, column: str, value: int | None, write: Write) -> list[Any]:
+def _store(row: Any, column: str, value: int | None, write: WriteContext) -> list[Any]:
     """The row, if it had to be written."""
     if getattr(row, column) == value:
         return []

@@ -9,12 +9,12 @@ from typing import Any
 from django.db.models import Q
 from django.utils import timezone
 
-from nerima_core.history.writing import Write
+from nerima_core.history.write_context import WriteContext
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.models import ActivityVersion
 from registry.filing.procedure import later_writes, undo_effects
 from registry.filing.procedure.undo_effects import Effect, named
-from registry.filing.procedure.version_writes import store
+from registry.filing.procedure.version_writes import validate_and_save
 from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
 from registry.records.proposals.services.locks import lock_proposal, lock_record
 from registry.records.proposals.services.notifications import is_renaming, notify_of_business
@@ -73,11 +73,13 @@ def _before_link(sheet: Any, activity: int) -> Any:
     return None
 
 
-def _unlink(sheet: RecordVersion, number: str, write: Write) -> None:
+def _unlink(sheet: RecordVersion, number: str, write: WriteContext) -> None:
     sheet = lock_record(sheet)
     if sheet.valid_from is not None:
-        write = Write(write.actor, "correct_record", write.reason)  # the link stands in the 正誤表, and so must this
-    store(sheet, write, activity=None, activity_number=number, lock=sheet.lock + 1)
+        write = WriteContext(
+            write.actor, "correct_record", write.reason
+        )  # the link stands in the 正誤表, and so must this
+    validate_and_save(sheet, write, activity=None, activity_number=number, lock=sheet.lock + 1)
 
 
 def _of_abolition(last: ActivityVersion) -> Iterator[Effect]:
@@ -112,7 +114,7 @@ def _bulk_ends(last: Any) -> list[Proposal]:
     return list(Proposal.objects.filter(pk__in=found).order_by("pk"))
 
 
-def _withdraw(proposal: Proposal, write: Write) -> None:
+def _withdraw(proposal: Proposal, write: WriteContext) -> None:
     proposal = lock_proposal(proposal)
     records: list[Any] = proposal.records()
     for end in records:

@@ -10,9 +10,9 @@ from nerima_core.common.municipality import localize
 from nerima_core.common.text import name_key
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department
 from registry.activities.models import Activity, ActivityVersion
 from registry.activities.services import create_activity
@@ -32,7 +32,7 @@ def start_registration(
     proposal: Proposal, *, department: Department, values: dict[str, Any], actor: Actor
 ) -> ActivityVersion:
     """Draft a 業務登録, and remember that it is this proposal's."""
-    proposal = locked(proposal, actor, "start_registration")
+    proposal = lock_and_authorize(proposal, actor, "start_registration")
     version = create_activity(department=department, values=values, actor=actor)
     proposal.new_activity = version.activity
     proposal.save_as(actor, action="start_registration")
@@ -45,7 +45,7 @@ def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor
 
     Raises DomainError, and what `correct_record` raises.
     """
-    proposal = locked(proposal, actor, ACTION)
+    proposal = lock_and_authorize(proposal, actor, ACTION)
     for group in unlinked(proposal, proposal.records(), actor):
         for version in group.linkable:
             if (sheet_key(group), str(version.activity_id)) == (sheet, activity):
@@ -74,7 +74,7 @@ def link_registered(version: ActivityVersion, actor: Actor, **kwargs: Any) -> No
                     _link(group, version, actor)
 
 
-def number_sheets(activity: Activity, write: Write, **kwargs: Any) -> None:
+def number_sheets(activity: Activity, write: WriteContext, **kwargs: Any) -> None:
     """Receives `activity_numbered`: the number goes onto each of its sheets that has none. That is no 正誤."""
     boxes: list[tuple[Any, str, str]] = [(kind.model, "activity", "activity_number") for kind in KINDS.values()]
     boxes.append((OutOfPurposeUseVersion, "providing_activity", "providing_number"))

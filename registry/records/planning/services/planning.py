@@ -6,10 +6,10 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.activities.models import ActivityVersion
-from registry.records.interview import stored
-from registry.records.interview.script import questions, questions_for
+from registry.records.interview import stored_answers
+from registry.records.interview.question_definitions import questions, questions_for
 from registry.records.models import Proposal
 from registry.records.models.grounds import NumberData
 from registry.records.partners.names import partner_named
@@ -60,7 +60,7 @@ def _answers(plan: Plan, kind: RecordKind) -> dict[str, list[str]]:
         "cloud": plan.uses_cloud is False and "no",
         "connects": plan.connects is False and "no",
         "handover": plan.connects and "line",
-        "persons": plan.persons != UNKNOWN and stored.OWN + plan.persons.label,
+        "persons": plan.persons != UNKNOWN and stored_answers.OWN + plan.persons.label,
     }
     asked = {one.key for one in questions_for(kind.code)}
     return {key: [code] for key, code in given.items() if code and key in asked}

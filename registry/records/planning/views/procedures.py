@@ -8,10 +8,10 @@ from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from nerima_core.common.views import answer_form, go_to
+from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.organization.models import User
-from nerima_core.web.refusals import refusals_in
-from nerima_core.web.second_presses import create_once
+from nerima_core.web.double_submit import create_once
+from nerima_core.web.error_handling import errors_to_form
 from registry.records.models import Partner
 from registry.records.planning.deadlines import Deadlines
 from registry.records.planning.forms import QuestionsForm, StartProposalForm, intentions
@@ -35,7 +35,7 @@ def find_procedures(request: HttpRequest) -> HttpResponse:
         form = QuestionsForm(initial=request.GET.dict() | {"kind": request.GET.getlist("kind")}, **options)
     context = {"form": form, "partners": Partner.objects.values_list("name", flat=True)}
     context["kinds"] = [KINDS[code] for code, _ in intentions()]
-    return answer_form(request, "records/find_procedures.html", context, invalid=form.is_bound)
+    return render_form(request, "records/find_procedures.html", context, invalid=form.is_bound)
 
 
 def _result(request: HttpRequest, questions: QuestionsForm) -> HttpResponse:
@@ -44,10 +44,10 @@ def _result(request: HttpRequest, questions: QuestionsForm) -> HttpResponse:
     form = StartProposalForm(data, initial={"title": plan.title})
     if form.is_valid():
         start = partial(planning.start_proposal, plan, actor=cast(User, request.user), **form.cleaned_data)
-        with refusals_in(form):
+        with errors_to_form(form):
             proposal = create_once(request, start, draft_name="title")
             messages.success(request, "案件を作成しました。続けて質問に答えてください。")
-            return go_to(request, "resume_proposal", pk=proposal.pk)
+            return htmx_redirect(request, "resume_proposal", pk=proposal.pk)
     answers = request.GET.copy()
     answers.pop(ANSWERED, None)
     procedures = further_procedures(plan, timezone.localdate())
@@ -62,4 +62,4 @@ def _result(request: HttpRequest, questions: QuestionsForm) -> HttpResponse:
         "first_needed": None if plan.kinds else next((one for one in procedures if one.is_needed), None),
         "answers": answers.urlencode(),
     }
-    return answer_form(request, "records/found_procedures.html", context, invalid=form.is_bound)
+    return render_form(request, "records/found_procedures.html", context, invalid=form.is_bound)

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from nerima_core.web.editing import ActionView
+from nerima_core.web.service_views import ActionView
 from registry.activity_filing.question_views import CreateActivityView
 from registry.records.planning.services import linking
 from registry.records.planning.sheet_values import values_from_sheets

@@ -8,17 +8,17 @@ from django.db.models import F
 from django.utils import timezone
 
 from nerima_core.common.formfields import RowsChosenField
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.validators import long_text
-from nerima_core.organization import modules, rules
+from nerima_core.organization import features, rules
 from nerima_core.organization.models import Department, User
-from nerima_core.web.forms import RowForm, text_box
+from nerima_core.web.forms import OptimisticLockForm, textarea_field
 from registry.activities.models import ActivityVersion
 from registry.records.models import Proposal, RetentionPeriod
 from registry.records.sheets.kinds import KINDS, RecordKind
 
 
-class CreateProposalForm(WardForm):
+class CreateProposalForm(ProjectForm):
     """案件の起案."""
 
     title = forms.CharField(label="件名", max_length=200, help_text="例：財産調査システムに係る電子計算組織の結合")
@@ -30,11 +30,11 @@ class CreateProposalForm(WardForm):
         self.fields["department"].queryset = rules.permitted(sections, actor, "create_proposal")
 
 
-class EditProposalForm(RowForm):
+class EditProposalForm(OptimisticLockForm):
     """案件の件名と起案の理由の編集."""
 
     title = forms.CharField(label="件名", max_length=200)
-    filing_reason = text_box(
+    filing_reason = textarea_field(
         "起案の理由",
         rows=5,
         required=False,
@@ -44,7 +44,7 @@ class EditProposalForm(RowForm):
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
 
-class NumberForm(RowForm):
+class NumberForm(OptimisticLockForm):
     """文書番号・保存年限."""
 
     document_number = forms.CharField(label="文書番号", max_length=60, required=False, help_text="例：6総第123号")
@@ -60,12 +60,12 @@ class NumberForm(RowForm):
         self.fields["retention"].queryset = in_use
 
 
-class AddRecordsForm(WardForm):
+class AddRecordsForm(ProjectForm):
     """記録票の追加: a kind, and the businesses that each get a sheet."""
 
     kind = forms.ChoiceField(
         label="記録票の種類",
-        choices=lambda: [(kind.code, kind.label) for kind in KINDS.values() if modules.is_on(kind.code)],
+        choices=lambda: [(kind.code, kind.label) for kind in KINDS.values() if features.is_on(kind.code)],
         widget=forms.RadioSelect,
     )
     activities = RowsChosenField(

@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from django import forms
 
-from nerima_core.web.forms import StepForm, day_box, text_box
+from nerima_core.web.forms import StepForm, date_field, textarea_field
 from nerima_core.web.interview import CHIPS
 from registry.records.models import Proposal, RecordVersion
 from registry.records.partners.acceptance import PartnerChoices
@@ -15,7 +15,7 @@ from registry.records.states import Route
 
 
 def _late_reason(**options: Any) -> forms.CharField:
-    return text_box("事後届出の理由", help_text="提出より前に開始した事情を入力します。", **options)
+    return textarea_field("事後届出の理由", help_text="提出より前に開始した事情を入力します。", **options)
 
 
 class HandOnForm(StepForm):
@@ -41,13 +41,13 @@ class LateReasonForm(StepForm):
 class ReasonForm(StepForm):
     """A step that needs a reason."""
 
-    reason = text_box("理由", rows=4)
+    reason = textarea_field("理由", rows=4)
 
 
 class ConfirmForm(StepForm):
     """提供課の確認."""
 
-    note = text_box("意見", required=False)
+    note = textarea_field("意見", required=False)
 
 
 _ROUTES = {Route.NOTIFICATION: "届出", Route.REPORT: "報告", Route.CONSULTATION: "諮問"}
@@ -114,29 +114,29 @@ class AcceptForm(StepForm):
 class DecideForm(StepForm):
     """審議会の決定の記入."""
 
-    council_date = day_box("審議会の日付")
+    council_date = date_field("審議会の日付")
     consultation_number = forms.CharField(
         label="諮問番号", max_length=20, help_text="数字のみ入力します。例：第26号なら 26"
     )
-    conditions = text_box("付された条件", required=False)
+    conditions = textarea_field("付された条件", required=False)
 
 
 class RejectForm(DecideForm):
     """審議会の不承認の記入."""
 
     conditions = None
-    reason = text_box("不承認の理由", rows=4)
+    reason = textarea_field("不承認の理由", rows=4)
 
 
 class ReportForm(StepForm):
     """審議会への報告の記入."""
 
-    on = day_box("報告した審議会の日付")
-    conditions = text_box("付された条件", required=False)
+    on = date_field("報告した審議会の日付")
+    conditions = textarea_field("付された条件", required=False)
 
 
 class FulfilForm(StepForm):
     """条件への対応の報告."""
 
-    met_on = day_box("対応した日")
-    report = text_box("対応の内容", rows=4)
+    met_on = date_field("対応した日")
+    report = textarea_field("対応の内容", rows=4)

@@ -6,7 +6,7 @@ from operator import or_
 
 from django.db.models import Exists, Q, Subquery
 
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import User
 from registry.records.models import Proposal
 from registry.records.proposals.services.trails import file_trails

@@ -7,9 +7,9 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.models import Notice
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Role
 from registry.filing.timeline import timeline_of
 from registry.records.models import Proposal, RecordVersion
@@ -52,7 +52,7 @@ def conditions_on(record: RecordVersion) -> list[tuple[Proposal, str]]:
 @transaction.atomic
 def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: Actor) -> Proposal:
     """条件への対応の報告. Raises DomainError, ValidationError."""
-    proposal = locked(proposal, actor, "fulfil_conditions")
+    proposal = lock_and_authorize(proposal, actor, "fulfil_conditions")
     if not proposal.has_unmet_conditions:
         raise DomainError("この案件には、未対応の条件がありません。")
     if not report.strip():
@@ -66,7 +66,7 @@ def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: A
 @transaction.atomic
 def undo_fulfilment(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """条件への対応の報告の取消し: the conditions are open again. Raises DomainError."""
-    proposal = locked(proposal, actor, "undo_fulfilment")
+    proposal = lock_and_authorize(proposal, actor, "undo_fulfilment")
     if proposal.conditions_met_on is None:
         raise DomainError("この案件には、条件への対応の報告がありません。")
     proposal.conditions_met_on, proposal.conditions_report = None, ""

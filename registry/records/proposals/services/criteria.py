@@ -7,7 +7,7 @@ from typing import Any
 from django.db import transaction
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.records.models import Criterion, CriterionScope, Ground, Precedent, RecordVersion
 from registry.records.sheets.kinds import kind_of

@@ -2,9 +2,9 @@
 
 from django.db import transaction
 
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from registry.records.models import Proposal, RetentionPeriod
 
 
@@ -13,7 +13,7 @@ def number_proposal(
     proposal: Proposal, *, document_number: str, retention: RetentionPeriod | None, lock: int, actor: Actor
 ) -> Proposal:
     """文書番号・保存年限の記入; the state stays as it is. Raises StaleEdit when somebody saved in between."""
-    proposal = locked(proposal, actor, "number_proposal")
+    proposal = lock_and_authorize(proposal, actor, "number_proposal")
     proposal.check_lock(lock)
     proposal.document_number, proposal.retention = document_number.strip(), retention
     return proposal.store_as(actor, action="number_proposal")

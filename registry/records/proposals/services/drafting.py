@@ -8,18 +8,18 @@ from uuid import uuid4
 from django.db import IntegrityError, transaction
 
 from nerima_core.common.text import looks_same
-from nerima_core.history import side_effects, unchanged
+from nerima_core.history import no_op_saves, side_effects
 from nerima_core.history.errors import DomainError, StaleEdit, in_words
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department, User
 from nerima_core.organization.services import one_at_a_time
 from registry.activities.models import ActivityVersion
 from registry.filing.checkbox_explanations import drop_unticked
 from registry.filing.timeline import timeline_of
 from registry.records.models import Proposal, RecordVersion
-from registry.records.partners.changes import follow_partner
+from registry.records.partners.replacements import follow_partner
 from registry.records.planning.services.activity_transfers import follow_link
 from registry.records.proposals.services.locks import lock_proposal, locked_record
 from registry.records.proposals.services.titles import follow_sheets, title_of_contract, was_typed_at_start
@@ -62,7 +62,7 @@ def begin_file(
 @transaction.atomic
 def edit_proposal(proposal: Proposal, *, title: str, filing_reason: str, lock: int, actor: Actor) -> Proposal:
     """案件の編集: its title, and why. Raises StaleEdit when somebody saved in between."""
-    proposal = locked(proposal, actor, "edit_proposal")
+    proposal = lock_and_authorize(proposal, actor, "edit_proposal")
     proposal.check_lock(lock)
     proposal.title = title
     proposal.filing_reason = filing_reason
@@ -77,7 +77,7 @@ def add_records(
 
     Without a business one sheet is added whose business is chosen later.
     """
-    proposal = locked(proposal, actor, "add_record")
+    proposal = lock_and_authorize(proposal, actor, "add_record")
     before = proposal.records()
     added = [begin_record(proposal, kind, activity, actor) for activity in list(activities) or [None]]
     follow_sheets(proposal, before, [*before, *added], actor)
@@ -168,7 +168,7 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, partner_
     if (after := _columns(record)) == before:
         return
     if not all(map(looks_same, before.values(), after.values(), strict=False)):
-        unchanged.release("edit_record")  # else `save_as` would read the row again to find a change
+        no_op_saves.release("edit_record")  # else `save_as` would read the row again to find a change
     # The database asks each constraint once, when it writes.
     record.full_clean(validate_constraints=False)
     record.lock += 1

@@ -1,7 +1,7 @@
 """行の確保: the present row, locked for the transaction (SQLite: the IMMEDIATE transaction is the lock)."""
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_parents
 from registry.records.models import Proposal, RecordVersion

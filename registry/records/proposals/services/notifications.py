@@ -9,14 +9,14 @@ from django.utils import timezone
 
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Department, Role
 from registry.activities.models import ActivityVersion
 from registry.records.models import Partner
 from registry.records.models.record_versions import OWNER
-from registry.records.register.present_names import (
+from registry.records.register.current_names import (
     has_other_address,
     naming_businesses,
     naming_partners,

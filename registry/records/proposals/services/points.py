@@ -3,7 +3,7 @@
 from datetime import date
 
 from nerima_core.common.wareki import BLANK, PartialDate
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.records.models import Proposal
 from registry.records.proposals.services.settling import bracket_of, fill_bracket
 from registry.records.states import Status

@@ -9,7 +9,7 @@ from datetime import date
 from django.utils import timezone
 
 from nerima_core.common import regime
-from nerima_core.organization import modules
+from nerima_core.organization import features
 from registry.records.models import Ground, RecordVersion
 from registry.records.proposals.wording import reworded
 from registry.records.sheets.kinds import kind_of
@@ -35,7 +35,7 @@ ASKED_MEETINGS: list[Callable[[date], bool]] = []
 
 def offered_routes(record: RecordVersion, form_date: date) -> dict[Route, str]:
     """The routes open to a record filed on `form_date`, the suggested one first, each with its reason."""
-    if not modules.is_on("council"):
+    if not features.is_on("council"):
         return {Route.NOTIFICATION: "届出として、受理により手続が完了します。"}
     by_kind = regime.on(form_date).consults_by_kind
     if record.is_end:
@@ -58,7 +58,7 @@ def _under_the_act(told: dict[Route, str]) -> dict[Route, str]:
 
 def _is_anybody_asked() -> bool:
     # A municipality that records 諮問 alone registers no body to ask.
-    return not modules.is_on("councils") or any(are_asked(timezone.localdate()) for are_asked in ASKED_MEETINGS)
+    return not features.is_on("councils") or any(are_asked(timezone.localdate()) for are_asked in ASKED_MEETINGS)
 
 
 def suggested_route(record: RecordVersion, form_date: date) -> Route:

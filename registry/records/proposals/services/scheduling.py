@@ -4,8 +4,8 @@ from datetime import date
 
 from django.db import transaction
 
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 from registry.records.models import Proposal
 from registry.records.states import WAITING, Status
 
@@ -13,13 +13,21 @@ from registry.records.states import WAITING, Status
 @transaction.atomic
 def schedule_proposal(proposal: Proposal, *, actor: Actor) -> Proposal:
     """付議: the records that wait for the council are on its agenda; what is settled already stays so."""
-    return _write(locked(proposal, actor, "schedule_proposal"), Status.SCHEDULED, "schedule_proposal", actor, "")
+    return _write(
+        lock_and_authorize(proposal, actor, "schedule_proposal"), Status.SCHEDULED, "schedule_proposal", actor, ""
+    )
 
 
 @transaction.atomic
 def unschedule_proposal(proposal: Proposal, *, actor: Actor, reason: str = "") -> Proposal:
     """付議の取りやめ: off the agenda, or put off by the council; the file waits for another meeting."""
-    return _write(locked(proposal, actor, "unschedule_proposal"), Status.ACCEPTED, "unschedule_proposal", actor, reason)
+    return _write(
+        lock_and_authorize(proposal, actor, "unschedule_proposal"),
+        Status.ACCEPTED,
+        "unschedule_proposal",
+        actor,
+        reason,
+    )
 
 
 def follow_agenda(

@@ -10,15 +10,15 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, SystemActor, Write
+from nerima_core.history.write_context import Actor, SystemActor, WriteContext
 from nerima_core.notices.mail_text import about, mailable
 from nerima_core.notices.models import Notice
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from registry.activities.models import ActivityVersion
 from registry.filing.procedure.owner_check import require_same_owner
 from registry.filing.states import ActivityStatus
+from registry.records.linked_contracts.services import pair_sheets
 from registry.records.models import Confirmation, OutOfPurposeUseVersion, Partner, Proposal, RecordVersion
-from registry.records.pairs.services import pair_sheets
 from registry.records.partners.links import link_partner, suggested_partner, with_partners
 from registry.records.proposals.services.conditions import set_conditions
 from registry.records.proposals.services.criteria import add_precedents
@@ -50,7 +50,7 @@ def accept_proposal(
     `partner_updates`: whether the register takes a sheet's new name or address. By default it does not.
     Raises DomainError, SamePairInForce.
     """
-    proposal = locked(proposal, actor, "accept_proposal")
+    proposal = lock_and_authorize(proposal, actor, "accept_proposal")
     records = proposal.records()
     require_same_owner(proposal, proposal.department)
     require_complete(records)
@@ -64,7 +64,7 @@ def accept_proposal(
             record.save_as(actor, action="accept_proposal")
     for sheet in with_partners(records):
         partner = partners[sheet] if partners and sheet in partners else suggested_partner(sheet)
-        link_partner(sheet, partner, Write(actor, "accept_proposal", ""))
+        link_partner(sheet, partner, WriteContext(actor, "accept_proposal", ""))
         sheet.may_name_partner = sheet.partner_is_open and sheet not in reserved
         sheet.updates_partner = (partner_updates or {}).get(sheet)
     proposal = move(proposal, Status.ACCEPTED, actor=actor, action="accept_proposal", records=records)
@@ -98,7 +98,7 @@ def report_instead(proposal: Proposal, *, actor: Actor) -> Proposal:
 
     Its records are in force from their 適用日, as if they had been accepted so. Raises what `put_into_force` raises.
     """
-    proposal = locked(proposal, actor, "report_instead")
+    proposal = lock_and_authorize(proposal, actor, "report_instead")
     for record in _open_records(proposal.records(), Route.CONSULTATION):
         record.route = Route.REPORT
         put_into_force(record, actor=actor, action="report_instead")
@@ -115,7 +115,7 @@ def decide_proposal(
     `consultation_number`: 「26」, also 「第２６号」; `conditions`: what the council attached to its approval. Raises
     DomainError, ChangeTooEarly.
     """
-    proposal = locked(proposal, actor, "decide_proposal")
+    proposal = lock_and_authorize(proposal, actor, "decide_proposal")
     number = plain_number(consultation_number)
     _require_plausible(council_date, proposal, actor)
     records = proposal.records()
@@ -136,7 +136,7 @@ def reject_proposal(
 
     Raises what `decide_proposal` raises of the date and the number.
     """
-    proposal = locked(proposal, actor, "reject_proposal")
+    proposal = lock_and_authorize(proposal, actor, "reject_proposal")
     number = plain_number(consultation_number)
     _require_plausible(council_date, proposal, actor)
     records = proposal.records()
@@ -155,7 +155,7 @@ def report_proposal(proposal: Proposal, *, on: date, actor: Actor, conditions: s
 
     A case under the criteria becomes one of their 事例.
     """
-    proposal = locked(proposal, actor, "report_proposal")
+    proposal = lock_and_authorize(proposal, actor, "report_proposal")
     _require_plausible(on, proposal, actor)
     records = proposal.records()
     reported = _open_records(records, Route.REPORT)

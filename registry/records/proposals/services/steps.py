@@ -6,9 +6,9 @@ from datetime import date
 from django.db import transaction
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import paper_approvals
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Role
 from nerima_core.organization.paper_approvals import PaperApproval
 from registry.filing.sheets.comment_services import notify_of_comments
@@ -56,7 +56,7 @@ def move(
 @transaction.atomic
 def request_approval(proposal: Proposal, *, actor: Actor, late_reason: str = "") -> Proposal:
     """課長の確認に出す: the clerk hands a complete file to the head. Raises DomainError."""
-    proposal = locked(proposal, actor, "request_approval")
+    proposal = lock_and_authorize(proposal, actor, "request_approval")
     records = proposal.records()
     require_complete(records)
     proposal.return_reason = ""
@@ -75,7 +75,7 @@ def approve_proposal(
     on_paper: PaperApproval | None = None,
 ) -> Proposal:
     """課長承認: the head lets the file go to the office; the first `on` is its 提出日."""
-    proposal = locked(proposal, actor, "approve_proposal")
+    proposal = lock_and_authorize(proposal, actor, "approve_proposal")
     return _submit(proposal, actor=actor, action="approve_proposal", on=on, late_reason=late_reason, on_paper=on_paper)
 
 
@@ -89,7 +89,7 @@ def submit_proposal(
     on_paper: PaperApproval | None = None,
 ) -> Proposal:
     """自ら起案した案件の提出: what a head wrote, or took over; the trail says so. Raises DomainError."""
-    proposal = locked(proposal, actor, "submit_proposal")
+    proposal = lock_and_authorize(proposal, actor, "submit_proposal")
     if not is_own_work(proposal, actor):
         raise DomainError(WRITTEN_BY_ANOTHER)
     proposal.return_reason = ""
@@ -140,7 +140,7 @@ def hand_in(
 @transaction.atomic
 def send_back_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """課内での差戻し: the head gives the file back to the clerk."""
-    proposal = locked(proposal, actor, "send_back_proposal")
+    proposal = lock_and_authorize(proposal, actor, "send_back_proposal")
     proposal.return_reason = reason
     return move(proposal, Status.DRAFT, actor=actor, action="send_back_proposal", reason=reason)
 
@@ -148,7 +148,7 @@ def send_back_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Prop
 @transaction.atomic
 def return_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """差戻し: the office gives the file back; it is a draft again, and the head approves again."""
-    proposal = locked(proposal, actor, "return_proposal")
+    proposal = lock_and_authorize(proposal, actor, "return_proposal")
     if proposal.is_waiting:  # after 継続審議
         _leave_council(proposal)
     proposal.return_reason = reason
@@ -161,7 +161,7 @@ def return_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
 @transaction.atomic
 def reopen_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """A department takes its 諮問 back to revise it, as after 継続審議; the 諮問番号 stays. Raises DomainError."""
-    proposal = locked(proposal, actor, "reopen_proposal")
+    proposal = lock_and_authorize(proposal, actor, "reopen_proposal")
     _leave_council(proposal)
     words = f"は、修正のため下書きに戻りました。理由：{reason}"
     tell_department(proposal, words, actor=actor)
@@ -186,7 +186,7 @@ def _leave_council(proposal: Proposal) -> None:
 @transaction.atomic
 def withdraw_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
     """取下げ: before the decision; what was in force before stays in force. Raises DomainError."""
-    proposal = locked(proposal, actor, "withdraw_proposal")
+    proposal = lock_and_authorize(proposal, actor, "withdraw_proposal")
     records = proposal.records()
     if any(record.status in [*SETTLED, Status.REJECTED] for record in records):
         raise DomainError(

@@ -6,7 +6,7 @@ from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.history.writing import Actor, SystemActor
+from nerima_core.history.write_context import Actor, SystemActor
 from nerima_core.notices.mail_text import about, mailable, named
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders

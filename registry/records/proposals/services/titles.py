@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.records.models import OutsourcingVersion, Proposal, RecordVersion
 from registry.records.sheets.contract_titles import is_suggested
 from registry.records.sheets.kinds import OUTSOURCING, kind_of

@@ -9,10 +9,10 @@ from django.db import transaction
 
 from nerima_core.common.municipality import localize
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import User
 from registry.filing.sheets.comment_base import CommentState
 from registry.records.models import Precedent, Proposal, RecordVersion
@@ -38,7 +38,7 @@ def undo_decision(proposal: Proposal, *, reason: str, actor: Actor, route: Route
     Raises DomainError.
     """
     action = "undo_decision"
-    proposal = locked(proposal, actor, action)
+    proposal = lock_and_authorize(proposal, actor, action)
     records = [one for one in proposal.records() if one.status in RESULTS and route in (None, one.route)]
     if proposal.status == Status.NOTIFIED and not records:
         return _undo_acceptance(proposal, reason, actor, action)
@@ -73,7 +73,7 @@ def undo_acceptance(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
 
     Raises DomainError.
     """
-    proposal = locked(proposal, actor, "undo_acceptance")
+    proposal = lock_and_authorize(proposal, actor, "undo_acceptance")
     return _undo_acceptance(proposal, reason, actor, "undo_acceptance")
 
 
@@ -84,7 +84,7 @@ def undo_withdrawal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
     Raises DomainError, and what `require_latest` and `put_into_force` raise.
     """
     action = "undo_withdrawal"
-    proposal = locked(proposal, actor, action)
+    proposal = lock_and_authorize(proposal, actor, action)
     if proposal.migrated_on is not None:
         raise DomainError(localize("移行を取り消した記録票です。必要な場合は、情報公開課が改めて登録します。"))
     status = _last_status(proposal, UNDECIDED) or Status.DRAFT
@@ -143,7 +143,7 @@ def _take_back(record: RecordVersion, status: str, reason: str, actor: Actor) ->
 
 def end_force(record: RecordVersion, actor: Actor, action: str, reason: str) -> None:
     """The version before goes on, unless something has followed this one or taken the place of that one."""
-    if later := leave_line(record, Write(actor, action, reason)):
+    if later := leave_line(record, WriteContext(actor, action, reason)):
         cause = f"後続の案件「{later.proposal}」（{later.proposal.get_status_display()}）があります。"
         if later.proposal == record.proposal:
             cause = "後から受理された変更の案件が引き継がれています。"

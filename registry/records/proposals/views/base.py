@@ -7,10 +7,10 @@ from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import reverse
 
-from nerima_core.common.boxes import typed_in
-from nerima_core.common.views import go_to
+from nerima_core.common.field_values import typed_in
+from nerima_core.common.views import htmx_redirect
 from nerima_core.organization import rules
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.service_views import ServiceFormView
 from registry.records.models import Proposal
 from registry.records.register.superseded import current_version
 from registry.records.review.commenting import comments_on
@@ -54,7 +54,9 @@ class RecordFormView(ServiceFormView):
         """A link to a step of a superseded version leads to the same step of the version that replaced it."""
         current = current_version(self.object)
         if current != self.object:
-            return go_to(request, reverse(self.url_name, kwargs=self.kwargs | {"pk": current.pk}, query=request.GET))
+            return htmx_redirect(
+                request, reverse(self.url_name, kwargs=self.kwargs | {"pk": current.pk}, query=request.GET)
+            )
         return super().get(request, *args, **kwargs)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:

@@ -14,7 +14,7 @@ from nerima_core.exchange.states import by_number
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of
 from nerima_core.search.queries import matches
-from nerima_core.web.columns import Column, Kind, extra_column, state_column, words_column
+from nerima_core.web.columns import Column, ColumnKind, extra_column, state_column, words_column
 from nerima_core.web.filters import OWN, ChipFilter, SearchFilter, SelectFilter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
@@ -26,10 +26,10 @@ from registry.records.models.renewals import RenewalChoice, RenewalLine
 from registry.records.proposals.late_filings import MARK, was_filed_late
 from registry.records.proposals.sheet_counts import with_sheet_counts
 from registry.records.register import narrowing
+from registry.records.register.current_names import with_present_names
 from registry.records.register.flows import with_sides
 from registry.records.register.hits import PROPOSAL
-from registry.records.register.holders import holder_on, with_holders
-from registry.records.register.present_names import with_present_names
+from registry.records.register.responsible_departments import holder_on, with_holders
 from registry.records.register.views import record_columns
 from registry.records.search import VERSIONS, title_of
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
@@ -63,13 +63,17 @@ class ProposalListView(ListView):
     columns = [
         Column("件名", "title", link=link_to("view_proposal")),
         Column(
-            "所管課", "owner.full_name", html=_owner_cell, expression=full_name_of(PROPOSAL_OWNER), kind=Kind.CHOICE
+            "所管課",
+            "owner.full_name",
+            html=_owner_cell,
+            expression=full_name_of(PROPOSAL_OWNER),
+            kind=ColumnKind.CHOICE,
         ),
-        words_column("記録票", _numbers_of_sheets, kind=Kind.TEXT),
+        words_column("記録票", _numbers_of_sheets, kind=ColumnKind.TEXT),
         Column("提出日", "form_date", "num"),
         state_column(expression=_STATE, choices=dict(Status.choices) | {"returned": "差戻し"}),
         record_columns.notes_column(lambda proposal: [MARK] if proposal.is_late else []),
-        extra_column("提出年度", "form_date", Kind.YEAR),
+        extra_column("提出年度", "form_date", ColumnKind.YEAR),
     ]
     filters = [SearchFilter(label="件名、所管課、資料の本文で検索"), ChipFilter("status", choices=Status.choices)]
     create = ("create_proposal", "案件を作成")

@@ -14,13 +14,13 @@ from django.utils import timezone
 from nerima_core.history import changes
 from nerima_core.organization import rules
 from nerima_core.organization.row_history import COUNCIL_STEPS
-from nerima_core.web.editing import ServiceFormView
-from registry.activities.misfits.queries import marks
+from nerima_core.web.service_views import ServiceFormView
+from registry.activities.consistency.queries import marks
 from registry.filing.sheets.comment_base import CommentState
 from registry.records.contracts.supervising import earlier_parts
 from registry.records.filings.comments import place_comments
 from registry.records.filings.links import sheet_url
-from registry.records.interview.script import page_url
+from registry.records.interview.question_definitions import page_url
 from registry.records.interview.services import add_missing_sheet
 from registry.records.interview.steps import first_awaited
 from registry.records.models import Proposal, ReviewComment
@@ -36,7 +36,7 @@ from registry.records.proposals.forms.proposals import (
 )
 from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.presenting import cards, trail_subjects
-from registry.records.proposals.progress import Progress, open_actions
+from registry.records.proposals.progress import ProposalProgress, open_actions
 from registry.records.proposals.self_approvals import self_approver, self_approver_of, submission, writer_of
 from registry.records.proposals.services import drafting
 from registry.records.proposals.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
@@ -81,7 +81,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "may_explain": "explain_late_filing" in rights,
         "writer": writer_of(proposal),
         "self_approver": self_approver_of(proposal),
-        "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations, placed).steps(),
+        "steps": ProposalProgress(proposal, sheets, papers, unsaved, rights, registrations, placed).steps(),
         "further": procedures.noted_for(proposal, records, waiting, request.user) if is_own else [],
         "may_edit": may_edit,
         "earlier_parts": earlier_parts(request.user, records),
@@ -99,7 +99,7 @@ def _is_own(user: Any, proposal: Proposal) -> bool:
     return proposal.owner.pk in user.department_ids_today and rules.may(user, "find_procedures")
 
 
-def _with_last_words(entries: list[changes.Entry]) -> list[changes.Entry]:
+def _with_last_words(entries: list[changes.HistoryEntry]) -> list[changes.HistoryEntry]:
     """Keep only the last save of a comment: what a reviewer wrote first and then took back was never told."""
     kept = []
     commented = set()
@@ -112,7 +112,7 @@ def _with_last_words(entries: list[changes.Entry]) -> list[changes.Entry]:
     return kept
 
 
-def _with_cut_offs_named(entries: list[changes.Entry]) -> list[changes.Entry]:
+def _with_cut_offs_named(entries: list[changes.HistoryEntry]) -> list[changes.HistoryEntry]:
     """A later filing ends this one's sheet, and its step must not read as a step of this one."""
     return [
         replace(entry, action_label=f"後の版の{entry.action_label}")
@@ -122,7 +122,7 @@ def _with_cut_offs_named(entries: list[changes.Entry]) -> list[changes.Entry]:
     ]
 
 
-def _without(fields: Collection[str], steps: Collection[str], entry: changes.Entry) -> changes.Entry:
+def _without(fields: Collection[str], steps: Collection[str], entry: changes.HistoryEntry) -> changes.HistoryEntry:
     """Return one row's entry without the proposal's `fields`. One of the `steps` stays, without its reason."""
     if isinstance(entry.row, Proposal):
         labels = [changes.label_of(Proposal, field) for field in Proposal._meta.fields if field.name in fields]
@@ -130,7 +130,7 @@ def _without(fields: Collection[str], steps: Collection[str], entry: changes.Ent
     return replace(entry, reason="") if entry.action in steps else entry
 
 
-def _readable_entries(user: Any, proposal: Proposal) -> list[changes.Entry]:
+def _readable_entries(user: Any, proposal: Proposal) -> list[changes.HistoryEntry]:
     """Words are taken out before the rows of one request are joined, which renames their changes."""
     subjects = trail_subjects(proposal)
     fields: list[str] = []

@@ -7,16 +7,16 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.functional import cached_property
 
-from nerima_core.common.views import go_to
+from nerima_core.common.views import htmx_redirect
 from nerima_core.history.approvals import Line, approval_lines, change_reasons
 from nerima_core.history.errors import DomainError
-from nerima_core.history.facts import FactsChanged
+from nerima_core.history.fact_snapshots import FactsChanged
 from nerima_core.organization.paper_approvals import works_alone
+from nerima_core.web.blockers import Blocker
 from nerima_core.web.forms import StepForm
-from nerima_core.web.obstacles import Obstacle
 from nerima_core.web.paper_approvals import PaperApprovalMixin
-from nerima_core.web.steps import Link
-from registry.activities.misfits.relations import foreseen
+from nerima_core.web.steps import StepLink
+from registry.activities.consistency.relations import foreseen
 from registry.filing.procedure.owner_check import require_same_owner
 from registry.filing.sheets.filing_page import Filing
 from registry.filing.sheets.legacy_buffers import UnsavedText
@@ -25,10 +25,10 @@ from registry.filing.views.filing import FilingView, HandOnView
 from registry.filing.views.review import ReviewView, review_view
 from registry.records.contracts.yearly_contracts import approval_in_batch, holding_batch
 from registry.records.filings.comments import OWN, own_reason, wordings_of
+from registry.records.filings.legacy_buffers import unsaved_text
 from registry.records.filings.links import question_url, sheet_url
 from registry.records.filings.pages import filing_of, labels_of
 from registry.records.filings.sheets import PaperSheet, RecordSheet
-from registry.records.filings.unsaved import unsaved_text
 from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion, ReviewComment
 from registry.records.planning.deadlines import Deadlines
 from registry.records.planning.draft_deadlines import deadline_of
@@ -70,14 +70,14 @@ class ProposalFilingView(FilingView, ProposalStep):
     def late(self) -> LateFiling | None:
         return late_filing(self.proposal, self.records)
 
-    def get_obstacle(self) -> Obstacle | None:
+    def get_obstacle(self) -> Blocker | None:
         """What the service would refuse, shown in place of its button."""
         try:
             self.require_ready()
         except FactsChanged as refusal:
-            return Obstacle(str(refusal), f"{refusal.refresh_url}?then=proposal", changes=tuple(refusal.found))
+            return Blocker(str(refusal), f"{refusal.refresh_url}?then=proposal", changes=tuple(refusal.found))
         except DomainError as refusal:
-            return Obstacle(str(refusal), remedy=self.get_remedy())
+            return Blocker(str(refusal), remedy=self.get_remedy())
         return None
 
     def require_ready(self) -> None:
@@ -86,7 +86,7 @@ class ProposalFilingView(FilingView, ProposalStep):
             require_complete(self.records)
         require_current(self.records)
 
-    def get_remedy(self) -> Link | None:
+    def get_remedy(self) -> StepLink | None:
         """A reviewer edits no sheet."""
         return None
 
@@ -126,16 +126,16 @@ class HandOnProposalView(ProposalFilingView, HandOnView):
 
     open_comments_message = "未対応のコメントがあります。すべてのコメントについて、修正または回答してください。"
 
-    def get_remedy(self) -> Link:
+    def get_remedy(self) -> StepLink:
         if not self.records:
-            return Link("記録票を追加", reverse("add_record", args=[self.proposal.pk]))
+            return StepLink("記録票を追加", reverse("add_record", args=[self.proposal.pk]))
         for record in self.records:
             if missing := missing_fields(record):
-                return Link("記録票を修正", question_url(record, field=missing[0]))
+                return StepLink("記録票を修正", question_url(record, field=missing[0]))
         for stop in self.checks.stops:
             if mends := places(stop, self.checks.reading, may_edit=True):
-                return Link("記録票を修正", mends[0].url)
-        return Link("記録票を修正", sheet_url(self.records[0]))
+                return StepLink("記録票を修正", mends[0].url)
+        return StepLink("記録票を修正", sheet_url(self.records[0]))
 
     def has_open_comments(self) -> bool:
         # Only a returned proposal has any, and reading its sheets is costly.
@@ -183,8 +183,8 @@ class SubmitProposalView(PaperApprovalMixin, HandOnProposalView):
     explanation = "自ら起案した案件を、承認依頼をせずに提出します。その旨が変更履歴に残ります。"
     success_message = "情報公開課へ提出しました。"
 
-    def get_obstacle(self) -> Obstacle | None:
-        return super().get_obstacle() if is_own_work(self.proposal, self.user) else Obstacle(WRITTEN_BY_ANOTHER)
+    def get_obstacle(self) -> Blocker | None:
+        return super().get_obstacle() if is_own_work(self.proposal, self.user) else Blocker(WRITTEN_BY_ANOTHER)
 
     def get_next_url(self, result: object) -> str:
         """The only officer would wait for their own acceptance."""
@@ -258,5 +258,5 @@ class ReturnProposalView(StepView):
 
     def get(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
         if self.proposal.status == Status.SUBMITTED:
-            return go_to(request, "accept_proposal", pk=self.proposal.pk)
+            return htmx_redirect(request, "accept_proposal", pk=self.proposal.pk)
         return super().get(request, *args, **kwargs)

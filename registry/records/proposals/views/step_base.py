@@ -6,8 +6,8 @@ from django.db.models import QuerySet
 from django.utils.functional import cached_property
 
 from nerima_core.common.municipality import localize
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.forms import StepForm
+from nerima_core.web.service_views import ServiceFormView
 from registry.filing.timeline import merge_notes
 from registry.records.filings.sheets import RecordSheet
 from registry.records.models import Proposal, RecordVersion

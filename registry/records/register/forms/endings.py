@@ -2,15 +2,15 @@
 
 from typing import Any
 
-from nerima_core.common.forms import WardForm
-from nerima_core.web.forms import text_box
-from registry.records.pairs.forms import offer_pair
+from nerima_core.common.forms import ProjectForm
+from nerima_core.web.forms import textarea_field
+from registry.records.linked_contracts.forms import offer_pair
 
 
-class EndingForm(WardForm):
+class EndingForm(ProjectForm):
     """終了する: with a word of explanation, if there is one."""
 
-    note = text_box("終了の説明", required=False, help_text="例：調査は今年度で終了する。")
+    note = textarea_field("終了の説明", required=False, help_text="例：調査は今年度で終了する。")
 
     def __init__(self, *args: Any, other: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -4,10 +4,10 @@ from typing import Any
 
 from django import forms
 
-from nerima_core.common.forms import WardForm
+from nerima_core.common.forms import ProjectForm
 from nerima_core.common.validators import long_text, reason_text
 from nerima_core.printing.models import SheetLayout
-from nerima_core.web.forms import area
+from nerima_core.web.forms import textarea_widget
 from registry.records.models import Paper
 from registry.records.papers.composing import heading_of
 from registry.records.papers.services.paper_errata import correctable
@@ -16,7 +16,7 @@ from registry.records.sheets.forms.records import evidence_field
 _WIDE_LINE = 38
 
 
-class CorrectPaperForm(WardForm):
+class CorrectPaperForm(ProjectForm):
     """資料の正誤: the paper's texts as they stand, the reason, and the document where one is needed."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
@@ -25,7 +25,9 @@ class CorrectPaperForm(WardForm):
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = paper.lock
         if not layout.wording.get("fixed_title"):
-            self.fields["title"] = forms.CharField(label="標題", initial=paper.title, max_length=300, widget=area(2))
+            self.fields["title"] = forms.CharField(
+                label="標題", initial=paper.title, max_length=300, widget=textarea_widget(2)
+            )
         texts = {section.key: section.text for section in paper.sections.all()}
         self._keys = correctable(layout)
         for section in layout.wording["sections"]:
@@ -35,10 +37,10 @@ class CorrectPaperForm(WardForm):
                     label=heading_of(section, paper.heading_choices).replace("\n", "") or "本文",
                     initial=text,
                     required=False,
-                    widget=area(_rows(text)),
+                    widget=textarea_widget(_rows(text)),
                     validators=[long_text],
                 )
-        self.fields["reason"] = forms.CharField(label="正誤の理由", widget=area(3), validators=[reason_text])
+        self.fields["reason"] = forms.CharField(label="正誤の理由", widget=textarea_widget(3), validators=[reason_text])
         self.fields["evidence"] = evidence_field()
 
     def arguments(self) -> dict[str, Any]:

@@ -6,23 +6,23 @@ from typing import Any
 from django import forms
 
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.forms import WardForm
-from nerima_core.web.forms import day_box, text_box
+from nerima_core.common.forms import ProjectForm
+from nerima_core.web.forms import date_field, textarea_field
+from registry.records.linked_contracts.forms import offer_pair
 from registry.records.models import RecordVersion
-from registry.records.pairs.forms import offer_pair
 from registry.records.sheets.kinds import kind_of
 
 
 def _last_day() -> WholeDateField:
-    return day_box("終了する日（最終日）", help_text="利用・提供・委託・結合を行う最終日")
+    return date_field("終了する日（最終日）", help_text="利用・提供・委託・結合を行う最終日")
 
 
-class EndRecordForm(WardForm):
+class EndRecordForm(ProjectForm):
     """記録の終了の起案."""
 
     title = forms.CharField(label="件名", max_length=200)
     ends_on = _last_day()
-    reason = text_box("終了の理由")
+    reason = textarea_field("終了の理由")
 
     def __init__(self, *args: Any, other: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -54,9 +54,9 @@ def _words(record: RecordVersion) -> str:
     return "　".join(filter(None, (kind_of(record).short, str(record), other)))
 
 
-class EditEndForm(WardForm):
+class EditEndForm(ProjectForm):
     """終了の編集."""
 
     ends_on = _last_day()
-    reason = text_box("終了の理由")
+    reason = textarea_field("終了の理由")
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)

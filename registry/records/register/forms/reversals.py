@@ -7,20 +7,20 @@ from django import forms
 
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.validators import reason_text
-from nerima_core.web.forms import ECHO, RowForm, StepForm, area, day_box
+from nerima_core.web.forms import ECHO, OptimisticLockForm, StepForm, date_field, textarea_widget
 from registry.records.models import Partner
 
 
 class UndoForm(StepForm):
     """A step that needs nothing but its reason."""
 
-    reason = forms.CharField(label="理由", widget=area(3), validators=[reason_text])
+    reason = forms.CharField(label="理由", widget=textarea_widget(3), validators=[reason_text])
 
 
 class WithdrawConsentForm(UndoForm):
     """同意の撤回."""
 
-    ends_on = day_box("利用できる最終日", help_text="翌日から、効力がなくなります。")
+    ends_on = date_field("利用できる最終日", help_text="翌日から、効力がなくなります。")
 
     field_order = ["ends_on", "reason"]
 
@@ -56,7 +56,7 @@ class SuccessionForm(UndoForm):
         self.fields["reason"].help_text = "例：吸収合併、事業譲渡、重複して登録した相手方の統合"
 
 
-class UndoRenameForm(UndoForm, RowForm):
+class UndoRenameForm(UndoForm, OptimisticLockForm):
     """With the lock, so that a second click does not undo the renaming before."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)

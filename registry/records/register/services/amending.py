@@ -9,11 +9,11 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.models.departments import heir_for
 from registry.filing.timeline import timeline_of
-from registry.records.importing.services.migrating import require_essentials
-from registry.records.interview.stored import lasting
+from registry.records.importing.services.legacy_import import require_essentials
+from registry.records.interview.stored_answers import lasting
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.parts import ChangeKind, WithPartner, WithPeriod
 from registry.records.models.record_versions import end_in_effect, under_way
@@ -179,7 +179,7 @@ def correct_record(
     was_offered = route in offered_routes(record, record.proposal.form_date)
     stored = copy(record)
     fill_in(record, values, before)
-    follow_correction(record, stored, partner_change, Write(actor, "correct_record", reason))
+    follow_correction(record, stored, partner_change, WriteContext(actor, "correct_record", reason))
     kind_of(record).derive(record)
     follow_period(record)
     record.route = route  # the office's choice at the acceptance; what is written suggests another at most
@@ -194,7 +194,7 @@ def correct_record(
     put_into_force(record, actor=actor, action="correct_record", reason=reason)
     carry_into_change(record, changed, before, actor=actor, reason=reason)
     if not START_FIELDS.isdisjoint(changed):
-        carry_period(record, Write(actor, CARRY, reason))
+        carry_period(record, WriteContext(actor, CARRY, reason))
     follow_link(record, actor)
     if set(changed) - kind_of(record).slips:
         announce_correction(record)

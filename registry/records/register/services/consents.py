@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models.departments import successors_on
 from registry.records.models import Confirmation, OutOfPurposeUseVersion
 from registry.records.proposals.services.errors import SamePairInForce

@@ -12,12 +12,12 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import SYSTEM, Actor
+from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization import rules
 from nerima_core.web.tasks import reminders
+from registry.records.linked_contracts.sheets import paired_sheet, refusal_of_pair
 from registry.records.models import EndingAnswer, LinkageVersion, PeriodEnd, RecordVersion, ReminderDay
 from registry.records.models.about import column_of
-from registry.records.pairs.sheets import paired_sheet, refusal_of_pair
 from registry.records.proposals.services.locks import locked_record
 from registry.records.register.services.record_ends import end_record
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, RecordKind

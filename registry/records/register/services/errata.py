@@ -14,10 +14,10 @@ from django.utils import timezone
 
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from registry.records.models import Paper, PaperSection, RecordVersion
 from registry.records.papers.services.papers import keep_rows
-from registry.records.partners.changes import changes_partner, partner_fields
+from registry.records.partners.replacements import changes_partner, partner_fields
 from registry.records.sheets.kinds import kind_of, sheet_name
 from registry.records.states import FINAL, UNDECIDED, Route
 
@@ -128,7 +128,7 @@ def carry_into_copies(
         sections = {section.key: section for section in copy.sections.filter(key__in=changed)}
         carried = [_carry(section, *changed[key], actor, reason) for key, section in sections.items()]
         if any(carried):
-            keep_rows(copy, write=Write(actor, CARRY, reason))
+            keep_rows(copy, write=WriteContext(actor, CARRY, reason))
             copy.lock += 1
             copy.store_as(actor, action=CARRY, reason=reason)
             side_effects.report(f"手続中の案件「{copy.proposal}」の資料「{copy}」")

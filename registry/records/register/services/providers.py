@@ -6,7 +6,7 @@ from functools import wraps
 from typing import Protocol
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import Department
 from registry.filing.timeline import timeline_of
 from registry.records.models import OutOfPurposeUseVersion, RecordVersion

@@ -13,17 +13,17 @@ from django.utils import timezone
 
 from nerima_core.common import municipality
 from nerima_core.history import actions, side_effects
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department, Role
 from nerima_core.organization.models.departments import heir_for
 from registry.activities.models import ActivityVersion
 from registry.filing.timeline import timeline_of
+from registry.records.linked_contracts.sheets import lasting_beyond, paired_among, refusal_of_pair
 from registry.records.models import Proposal, RecordVersion
-from registry.records.pairs.sheets import lasting_beyond, paired_among, refusal_of_pair
 from registry.records.proposals.services.drafting import begin_file, create_proposal
 from registry.records.proposals.services.errors import NotInForce
 from registry.records.proposals.services.locks import lock_record, locked_record
@@ -89,7 +89,7 @@ def end_activity_records(
     The file is a draft of the department of the business, also when the office makes it; then the department is told.
     Raises as `end_record`.
     """
-    activity = locked(activity, actor, "end_activity_records", ["department__parent"])
+    activity = lock_and_authorize(activity, actor, "end_activity_records", ["department__parent"])
     sheets = [lock_record(record) for record in records]
     if not sheets or any(record.activity_id != activity.activity_id for record in sheets):
         raise NotInForce([str(record) for record in records] or [activity.name])

@@ -10,15 +10,15 @@ from django.db import transaction
 from nerima_core.common.municipality import localize
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.filing.timeline import timeline_of
 from registry.records.contracts.services.supervision import entries_of
-from registry.records.importing.services.completing import COUNCIL_FIELDS, carry_into_renewals
-from registry.records.importing.services.migrating import require_essentials
+from registry.records.importing.services.completion import COUNCIL_FIELDS, carry_into_renewals
+from registry.records.importing.services.legacy_import import require_essentials
+from registry.records.linked_contracts.sheets import paired_sheet
 from registry.records.models import Confirmation, EndingAnswer, OutOfPurposeUseVersion, PeriodEnd
-from registry.records.pairs.sheets import paired_sheet
-from registry.records.partners.open_partners import FIELDS as NAMING
 from registry.records.partners.periods import first_day_of
+from registry.records.partners.undecided_partners import FIELDS as NAMING
 from registry.records.proposals.services.locks import lock_record, locked_record
 from registry.records.proposals.services.titles import follow_sheets
 from registry.records.register.services.amending import require_latest

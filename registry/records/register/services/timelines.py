@@ -11,20 +11,20 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import BLANK, PartialDate, format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.locks import lock_rows
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
 from registry.filing.checkbox_explanations import drop_unticked
 from registry.filing.duplicates import is_nearly_same
-from registry.filing.procedure.version_writes import store
+from registry.filing.procedure.version_writes import validate_and_save
 from registry.filing.timeline import Content, Merge, Plan, Timeline, Version, lasting, timeline_of
-from registry.records.interview import stored
+from registry.records.interview import stored_answers
+from registry.records.linked_contracts.sheets import go_together, other_versions
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.record_versions import end_in_effect, under_way
-from registry.records.pairs.sheets import go_together, other_versions
-from registry.records.partners.changes import merges_by_partner
 from registry.records.partners.names import bare_name
+from registry.records.partners.replacements import merges_by_partner
 from registry.records.proposals.late_filings import start_of
 from registry.records.proposals.services.notifications import notify
 from registry.records.proposals.services.routes import offered_routes
@@ -49,11 +49,11 @@ def _is_same_section(one: Department, other: Department, day: date) -> bool:
     return one == other or not {*successors_on(one, day)}.isdisjoint(successors_on(other, day))
 
 
-def _with_answers(values: dict[str, Any], version: Version, old: Version, new: stored.Stored) -> dict[str, Any]:
+def _with_answers(values: dict[str, Any], version: Version, old: Version, new: stored_answers.Stored) -> dict[str, Any]:
     """The answers are one column, but are merged question by question."""
-    answers = stored.merged(version.answers, old.answers, new)
+    answers = stored_answers.merged(version.answers, old.answers, new)
     others = {name: value for name, value in values.items() if name != "answers"}
-    return others if answers == stored.read(version.answers) else others | {"answers": answers}
+    return others if answers == stored_answers.read(version.answers) else others | {"answers": answers}
 
 
 class Sheets(Timeline):
@@ -81,7 +81,7 @@ class Sheets(Timeline):
     def content(self, version: RecordVersion) -> Content:
         names = (name for name in self.kind.editable if name not in {*START_FIELDS, *self.kind.not_copied})
         values = {one.attname: one.value_from_object(version) for one in map(self.model._meta.get_field, names)}
-        return values | {"answers": stored.lasting(version.answers)}
+        return values | {"answers": stored_answers.lasting(version.answers)}
 
     def rebased(self, change: Version, base: Version) -> dict[str, Any]:
         values = super().rebased(change, base)
@@ -172,7 +172,7 @@ class Sheets(Timeline):
         ends = {name: getattr(plan.version, name).end for name in _LAST_DAYS if name in self.kind.editable}
         return {name: day for name, day in ends.items() if plan.is_start and day and day >= plan.day}
 
-    def follow_correction(self, plan: Plan, write: Write) -> None:
+    def follow_correction(self, plan: Plan, write: WriteContext) -> None:
         follow_period(plan.version, write)
 
     def adapt(self, taken: dict[str, Any], before: Version, version: Version, new: Content) -> dict[str, Any]:
@@ -196,7 +196,7 @@ class Sheets(Timeline):
             return f"{words}提供課の確認は、その日以後の内容についても有効になります。"
         return f"{words}提供する課が異なるため、その日以後も変更する場合は、その記録票の変更を別に起案してください。"
 
-    def supersede(self, version: Version, values: Content, write: Write) -> None:
+    def supersede(self, version: Version, values: Content, write: WriteContext) -> None:
         """The copy takes no step of its own, so it is 届出済 at once. It prints its original's decision."""
         columns = {one.attname: getattr(version, one.attname) for one in version._meta.concrete_fields}
         merged = self.model(**{**columns, **values, "id": None, "replaces_id": version.pk})
@@ -210,10 +210,10 @@ class Sheets(Timeline):
                 merged.period_began = source.first_day
         self.kind.derive(merged)
         followers = list(version.replaced_by.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))
-        store(version, write, valid_to=version.valid_from, is_superseded=True)
-        store(merged, write, status=Status.NOTIFIED, route=Route.NOTIFICATION)
+        validate_and_save(version, write, valid_to=version.valid_from, is_superseded=True)
+        validate_and_save(merged, write, status=Status.NOTIFIED, route=Route.NOTIFICATION)
         for follower in followers:
-            store(follower, write, replaces=merged)
+            validate_and_save(follower, write, replaces=merged)
         validity.realign(merged, write)
         if merged.valid_to != merged.valid_from:
             validity.require_only_one(merged, merged.valid_from, merged.valid_to)
@@ -274,21 +274,21 @@ class Sheets(Timeline):
         if until and plan.day <= until < on:
             yield f"前の記録票は{format_date(until - _DAY)}までのため、効力のない期間ができます。"
 
-    def move(self, plan: Plan, on: date, write: Write) -> None:
+    def move(self, plan: Plan, on: date, write: WriteContext) -> None:
         sheet = plan.version
         if plan.is_end:
             sheet.ends_on = on - _DAY
             sheet.replaces = self.base(sheet.replaces, sheet.ends_on, today=date.min)
             if problems := validity.end_problems(sheet, today=date.min):
                 raise DomainError("".join(problems) + "期間の末日まで続ける場合は、終了を取りやめてください。")
-            store(sheet, write)
+            validate_and_save(sheet, write)
         else:
             self._move_start(plan, on, write)
         validity.realign(sheet, write)
         day = plan.as_written(on - plan.offset).display()
         self._notify_provider(sheet, f"{plan.title}の日が、{day}に変わりました。", write)
 
-    def _move_start(self, plan: Plan, on: date, write: Write) -> None:
+    def _move_start(self, plan: Plan, on: date, write: WriteContext) -> None:
         """With the versions that it has superseded."""
         sheet = plan.version
         old = plan.day
@@ -315,7 +315,7 @@ class Sheets(Timeline):
                 one.valid_from = on
                 one.valid_to = on if one.is_superseded else validity.earlier(until, one.consent_until)
                 validity.require_only_one(one, on, until)
-            store(one, write, lock=one.lock + 1, **last_days)
+            validate_and_save(one, write, lock=one.lock + 1, **last_days)
         later = [version for version in others if version.valid_from > old]
         self._move_repeated(later, old, plan.as_written(on), write)
         if sheet.valid_from:
@@ -329,14 +329,14 @@ class Sheets(Timeline):
             if first == plan.day or (first and first > on and name in START_FIELDS):
                 setattr(version, name, plan.as_written(on))
 
-    def _move_repeated(self, later: Sequence[Version], old: date, on: PartialDate, write: Write) -> None:
+    def _move_repeated(self, later: Sequence[Version], old: date, on: PartialDate, write: WriteContext) -> None:
         """Later versions repeat the day on which the linkage, the period or the contract began."""
         for name in _REPEATED_STARTS:
             for version in later:
                 if getattr(version, name, BLANK).start == old:
-                    store(version, write, **{name: on})
+                    validate_and_save(version, write, **{name: on})
 
-    def _move_followers(self, plan: Plan, on: date, last_days: dict[str, PartialDate], write: Write) -> None:
+    def _move_followers(self, plan: Plan, on: date, last_days: dict[str, PartialDate], write: WriteContext) -> None:
         """So do the changes that are not accepted yet. An end repeats its sheet's whole period."""
         followers = self.versions(plan.version).filter(valid_from=None, replaces__valid_from__gte=on)
         for follower in followers.filter(is_called_off=False).exclude(status=Status.REJECTED):
@@ -346,16 +346,16 @@ class Sheets(Timeline):
             if is_copy:
                 days |= last_days
             if days:
-                store(follower, write, lock=follower.lock + 1, **days)
+                validate_and_save(follower, write, lock=follower.lock + 1, **days)
 
-    def call_off(self, plan: Plan, write: Write) -> None:
+    def call_off(self, plan: Plan, write: WriteContext) -> None:
         if plan.is_end:
-            validity.realign(store(plan.version, write, is_called_off=True), write)
+            validity.realign(validate_and_save(plan.version, write, is_called_off=True), write)
         else:
             self._call_off_start(plan.version, write)
         self._notify_provider(plan.version, f"{plan.title}は、取りやめになりました。", write)
 
-    def _call_off_start(self, sheet: Version, write: Write) -> None:
+    def _call_off_start(self, sheet: Version, write: WriteContext) -> None:
         """A merged copy goes together with the filing that it stands for."""
         is_copy = sheet.pk in self.copies(sheet)
         if validity.leave_line(sheet, write):
@@ -366,7 +366,7 @@ class Sheets(Timeline):
         else:
             validity.realign(sheet, write)
 
-    def strike_out(self, version: Version, write: Write) -> None:
+    def strike_out(self, version: Version, write: WriteContext) -> None:
         sheets = self.versions(version).exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
         for sheet in sheets.filter(is_called_off=False).order_by("-pk"):
             if not (sheet.has_effect or sheet.status in WAITING):
@@ -374,19 +374,19 @@ class Sheets(Timeline):
             self._drop(sheet, write)
         self._notify_provider(version, f"{self.title(version)}の登録は、取り消されました。理由：{write.reason}", write)
 
-    def _drop(self, sheet: Version, write: Write) -> None:
+    def _drop(self, sheet: Version, write: WriteContext) -> None:
         """A settled sheet keeps its state, so that what the council has heard or decided stays on record."""
         no_period = {"valid_from": None, "valid_to": None, "is_superseded": False}
         others = [other for other in sheet.proposal.records() if other != sheet]
         if sheet.pk in self.copies(sheet):
-            store(sheet, write, status=Status.WITHDRAWN, **no_period)
+            validate_and_save(sheet, write, status=Status.WITHDRAWN, **no_period)
         elif sheet.status in WAITING and all(other.is_called_off and other.status in WAITING for other in others):
-            store(sheet, write, is_called_off=sheet.is_end, **no_period)
+            validate_and_save(sheet, write, is_called_off=sheet.is_end, **no_period)
             withdraw_proposal(sheet.proposal, reason=write.reason, actor=write.actor)
         else:
-            store(sheet, write, is_called_off=True, **no_period)
+            validate_and_save(sheet, write, is_called_off=True, **no_period)
 
-    def end_again(self, version: Version, day: date, write: Write) -> None:
+    def end_again(self, version: Version, day: date, write: WriteContext) -> None:
         version.replaces = self.base(version.replaces, version.ends_on)
         is_gone = not (version.has_effect or version.status in WAITING)
         called_off = version.history.filter(is_called_off=False).latest("history_id").history_id
@@ -394,10 +394,10 @@ class Sheets(Timeline):
         is_continued = self.versions(version).filter(pk__in=newer, valid_from__gt=version.ends_on).exists()
         if is_gone or is_continued or validity.ended_on(version) or validity.end_problems(version):
             raise DomainError("その後に、終了の案件または記録票の期間が変わっています。")
-        validity.realign(store(version, write, is_called_off=False), write)
+        validity.realign(validate_and_save(version, write, is_called_off=False), write)
         self._notify_provider(version, f"{self.title(version)}の終了の取りやめは、取り消されました。", write)
 
-    def _notify_provider(self, sheet: Version, words: str, write: Write) -> None:
+    def _notify_provider(self, sheet: Version, words: str, write: WriteContext) -> None:
         if self.kind is OUT_OF_PURPOSE and sheet.providing_department not in (None, sheet.owner):
             notify([sheet.providing_department], words, sheet.get_absolute_url(), actor=write.actor)
 

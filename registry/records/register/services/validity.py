@@ -14,15 +14,15 @@ from django.utils import timezone
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor, Write
+from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.notices.models import Notice
 from registry.activities.models import Activity
-from registry.activities.transfers.holders import heirs_of
-from registry.filing.procedure.version_writes import store
+from registry.activities.transfers.responsible_departments import heirs_of
+from registry.filing.procedure.version_writes import validate_and_save
 from registry.filing.timeline import CARRY, timeline_of
 from registry.records.models import RecordVersion
 from registry.records.models.record_versions import end_in_effect
-from registry.records.partners.events import follow_event, record_event
+from registry.records.partners.name_changes import follow_event, record_event
 from registry.records.proposals.services.errors import (
     ChangeTooEarly,
     ChangeTooLate,
@@ -81,12 +81,12 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
     if replaced is not None and replaced.is_superseded:  # a corrected start gives the first day back, once it is free
         _end_on(replaced, end, actor=actor, action=action, reason=reason)
     for follower in later:
-        store(follower, Write(actor, CARRY, ""), replaces=record)
-    follow_partner_event(record, Write(actor, action, reason))
+        validate_and_save(follower, WriteContext(actor, CARRY, ""), replaces=record)
+    follow_partner_event(record, WriteContext(actor, action, reason))
     timeline_of(record).carry(record, merges, actor)
 
 
-def realign(record: RecordVersion, write: Write) -> None:
+def realign(record: RecordVersion, write: WriteContext) -> None:
     """Give each version of its record the end that it has now. Raises SamePairInForce where one lasts longer."""
     rows = list(timeline_of(record).versions(record).filter(valid_from__isnull=False).order_by("valid_from", "pk"))
     ended, starts = ended_on(record), [*(row.valid_from for row in rows[1:]), None]
@@ -101,7 +101,7 @@ def realign(record: RecordVersion, write: Write) -> None:
     follow_event(next((row for row in rows if row == record), record), write)
 
 
-def leave_line(record: RecordVersion, write: Write) -> RecordVersion | None:
+def leave_line(record: RecordVersion, write: WriteContext) -> RecordVersion | None:
     """Before a change loses its force: take it out of the later versions. Answers what was filed since, if anything."""
     copies, newer = timeline_of(record).since_accepted(record)
     if newer:
@@ -109,9 +109,11 @@ def leave_line(record: RecordVersion, write: Write) -> RecordVersion | None:
     for leaving in [*copies, record]:
         replaced = leaving.replaces_id
         for follower in leaving.replaced_by.exclude(status__in=_GONE):
-            store(follower, write, replaces_id=replaced)
+            validate_and_save(follower, write, replaces_id=replaced)
         if leaving != record:
-            store(leaving, write, status=Status.WITHDRAWN, valid_from=None, valid_to=None, is_superseded=False)
+            validate_and_save(
+                leaving, write, status=Status.WITHDRAWN, valid_from=None, valid_to=None, is_superseded=False
+            )
     return None
 
 
@@ -141,14 +143,14 @@ def take_out_of_force(record: RecordVersion, *, actor: Actor, action: str, reaso
                 "終了する場合は、終了の案件を作成してください。受理が誤りの場合は、先に「受理の取消し」が必要です。"
                 "実施しなかった場合と重複の場合は、記録票の「変更する」から、遡っての取りやめが必要です。"
             )
-        if leave_line(record, Write(actor, action, reason)):
+        if leave_line(record, WriteContext(actor, action, reason)):
             raise DomainError(
                 f"記録票「{record}」には、変更または終了の案件があります。先に、その案件を取り下げてください。取り下げた案件の内容は残ります。"
             )
     was_in_force = record.valid_from is not None
     record.store_as(actor, action=action, reason=reason, valid_from=None, valid_to=None, is_superseded=False)
     if was_in_force:
-        realign(record, Write(actor, action, reason))
+        realign(record, WriteContext(actor, action, reason))
 
 
 @notifies_provider
@@ -161,7 +163,7 @@ def take_back_force(record: RecordVersion, *, actor: Actor, action: str, reason:
     until = replaced.valid_to if replaced is not None else None
     record.store_as(actor, action=action, reason=reason, valid_from=None, valid_to=None, is_superseded=False)
     if replaced is not None and (was_in_force or record.is_end):
-        realign(record, Write(actor, action, reason))
+        realign(record, WriteContext(actor, action, reason))
     # The step itself notifies the department of its proposal or batch, which may be another.
     if record.transferred_to is not None and (was_in_force or (replaced is not None and replaced.valid_to != until)):
         outcome = "変更・終了の前の内容に戻りました" if replaced else "効力がなくなりました"
@@ -205,7 +207,7 @@ def _end_what_it_replaces(
         raise Ended(other.ends_on)
     require_fitting_end(record, filed_on)
     record.store_as(actor, action=action, reason=reason)
-    realign(record, Write(actor, action, reason))
+    realign(record, WriteContext(actor, action, reason))
 
 
 def _undo_end(record: RecordVersion, *, actor: Actor, action: str, reason: str) -> None:
@@ -215,7 +217,7 @@ def _undo_end(record: RecordVersion, *, actor: Actor, action: str, reason: str) 
         raise Ended(record.ends_on)
     record.store_as(actor, action=action, reason=reason)
     if took_effect:
-        realign(record, Write(actor, action, reason))
+        realign(record, WriteContext(actor, action, reason))
 
 
 def require_fitting_end(record: RecordVersion, today: date | None = None) -> None:

@@ -6,7 +6,7 @@ from django.utils.safestring import SafeString
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.paging import ListPage
-from nerima_core.common.text import row_number
+from nerima_core.common.text import parse_pk
 from nerima_core.organization.models import Department
 from nerima_core.web.columns import NUMBER, Column
 from nerima_core.web.filters import SearchFilter, SelectFilter
@@ -37,7 +37,7 @@ class FlowMapView(ListView):
     def get_rows(self) -> list[flows.Flow]:
         kind, partner, text = (self.request.GET.get(name, "") for name in ("kind", "partner", "q"))
         found = flows.flows(self.day, [kind] if kind in KINDS else KINDS, text.strip())
-        self.departments, key = flows.offered(found), row_number(self.request.GET.get("department", ""))
+        self.departments, key = flows.offered(found), parse_pk(self.request.GET.get("department", ""))
         if key is not None and all(one.pk != key for one in self.departments):
             self.departments += Department.objects.filter(pk=key).select_related("parent")
         if chosen := next((one for one in self.departments if one.pk == key), None):

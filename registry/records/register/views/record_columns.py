@@ -17,16 +17,16 @@ from nerima_core.common.templatetags.ui import chip, state_chip
 from nerima_core.common.templatetags.wording import wareki_dense
 from nerima_core.common.wareki import PartialDate
 from nerima_core.organization.department_names import full_name_of
-from nerima_core.web.columns import Column, Kind, extra_column
+from nerima_core.web.columns import Column, ColumnKind, extra_column
 from nerima_core.web.routes import link_to
-from registry.records.importing.identifying import subject_of
+from registry.records.importing.record_keys import subject_of
 from registry.records.models import RecordVersion
 from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.models.parts import GROUND_CODES
 from registry.records.proposals import late_filings
+from registry.records.register.current_names import renamed_business, renamed_partner
 from registry.records.register.hits import state_of
-from registry.records.register.holders import holder_name, holder_on, provider_name
-from registry.records.register.present_names import renamed_business, renamed_partner
+from registry.records.register.responsible_departments import holder_name, holder_on, provider_name
 from registry.records.sheets.data_categories import UNCONFIRMED
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 
@@ -84,7 +84,7 @@ def _business(label: str, link: Any = False) -> Column:
 
 
 def _department(label: str, field: str = "department_name") -> Column:
-    return Column(label, field, kind=Kind.CHOICE)
+    return Column(label, field, kind=ColumnKind.CHOICE)
 
 
 _NUMBER = Column(
@@ -119,7 +119,7 @@ COLUMNS = {
     OUTSOURCING.code: [
         Column(
             "件名", lambda record: subject_of(record) or str(record), link=link_to(OUTSOURCING.view_page),
-            kind=Kind.TEXT,
+            kind=ColumnKind.TEXT,
             expression=Coalesce(NullIf("subject", Value("")), Left("work", _NAMED), output_field=CharField()),
         ),
         _business("業務の名称"),
@@ -176,14 +176,14 @@ def _answer(field: str, no: str) -> Case:
 
 def _extra(kind: RecordKind) -> list[Column]:
     columns = [
-        extra_column("現在の所管課", lambda: full_name_of(holder_on(timezone.localdate())), Kind.CHOICE),
-        extra_column("開始年度", _first_day(kind), Kind.YEAR),
-        extra_column("期間の末日", "linked_until" if kind is LINKAGE else "period_to", Kind.DATE),
+        extra_column("現在の所管課", lambda: full_name_of(holder_on(timezone.localdate())), ColumnKind.CHOICE),
+        extra_column("開始年度", _first_day(kind), ColumnKind.YEAR),
+        extra_column("期間の末日", "linked_until" if kind is LINKAGE else "period_to", ColumnKind.DATE),
         extra_column("要配慮個人情報", _answer("sensitive_data", SensitiveData.NO), choices=_ANSWERS, group="個人情報"),
         extra_column("特定個人情報", _answer("number_data", NumberData.NONE), choices=_ANSWERS, group="個人情報"),
     ]
     if kind.has_grounds:
-        columns.append(Column("根拠", _grounds, kind=Kind.TEXT, is_extra=True, group="内容"))
+        columns.append(Column("根拠", _grounds, kind=ColumnKind.TEXT, is_extra=True, group="内容"))
     for group, names in _ASKED.items():
         own = [name for name in names if hasattr(kind.model, name)]
         columns += [extra_column(kind.label_of(name), name, group=group) for name in own]
@@ -224,7 +224,7 @@ def notes_column(notes: Callable[[Any], list[str]]) -> Column:
     def html(row: Any) -> SafeString:
         return format_html_join(" ", "{}", ([line(text)] for text in notes(row)))
 
-    return Column("注意事項", lambda row: " ".join(notes(row)), html=html, kind=Kind.TEXT)
+    return Column("注意事項", lambda row: " ".join(notes(row)), html=html, kind=ColumnKind.TEXT)
 
 
 def _notes(record: Any) -> list[str]:
@@ -255,4 +255,4 @@ def state_on(day: date) -> Column:
         shown = state_chip(code, words)
         return format_html('{} <span class="num">{}</span>', shown, last_day) if last_day else shown
 
-    return Column("状態", lambda record: " ".join(parts(record)[1:]).strip(), "nowrap", html=html, kind=Kind.TEXT)
+    return Column("状態", lambda record: " ".join(parts(record)[1:]).strip(), "nowrap", html=html, kind=ColumnKind.TEXT)

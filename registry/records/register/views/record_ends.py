@@ -6,12 +6,12 @@ from typing import Any
 from django.utils.functional import cached_property
 
 from nerima_core.organization import rules
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.filters import DayParameter
+from nerima_core.web.service_views import ServiceFormView
 from registry.activities.models import ActivityVersion
 from registry.filing.states import UNDECIDED
 from registry.filing.timeline import timeline_of
-from registry.records.pairs.sheets import lasting_beyond
+from registry.records.linked_contracts.sheets import lasting_beyond
 from registry.records.proposals.views.base import CommentedFormView, RecordFormView, records_of
 from registry.records.register.forms.record_ends import EditEndForm, EndActivityRecordsForm, EndRecordForm
 from registry.records.register.services import record_ends

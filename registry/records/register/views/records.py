@@ -11,38 +11,38 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common.views import as_of
+from nerima_core.common.views import requested_date
 from nerima_core.history import changes, conflicts
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.stories import Story
+from nerima_core.history.record_history import RecordHistory
 from nerima_core.organization import rules
 from nerima_core.printing import output, sheets
-from nerima_core.printing.answering import answer_pdf
-from nerima_core.web.editing import ActionView
-from registry.activities.misfits import queries as misfits
+from nerima_core.printing.responses import pdf_response
+from nerima_core.web.service_views import ActionView
+from registry.activities.consistency import queries as misfits
 from registry.filing.plan_changes.change_menu import Menu, Option, actions_of, change_menu
 from registry.filing.timeline import timeline_of
+from registry.records.consistency_rules import ChangedFacts
 from registry.records.contracts.services import contracts
 from registry.records.contracts.services.supervision import is_supervised
-from registry.records.importing.services.completing import missing_labels
-from registry.records.misfits import ChangedFacts
+from registry.records.importing.services.completion import missing_labels
+from registry.records.linked_contracts.sheets import tabs_of
 from registry.records.models import OutsourcingVersion, RecordVersion
-from registry.records.pairs.sheets import tabs_of
-from registry.records.partners.open_partners import may_be_named
 from registry.records.partners.questions import partner_answer
+from registry.records.partners.undecided_partners import may_be_named
 from registry.records.proposals import mentions
 from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.presenting import print_changes
 from registry.records.proposals.services.conditions import conditions_on
 from registry.records.proposals.views.base import RecordFormView, records_of
+from registry.records.register.current_names import name_changes
 from registry.records.register.entry_sheet import entry_sheet
 from registry.records.register.errata import errata
 from registry.records.register.impact import partner_slug
-from registry.records.register.present_names import name_changes
+from registry.records.register.record_history import visible_versions
 from registry.records.register.schedule import scheduled_for
 from registry.records.register.services import amending, refreshes
-from registry.records.register.stories import visible_versions
 from registry.records.register.superseded import current_version
 from registry.records.register.views import reversals
 from registry.records.review.services.remarks import remarks
@@ -58,11 +58,11 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     versions = visible_versions(request.user, kind, pk, today)
     if pk not in versions:
         raise Http404
-    asked = as_of(request)
+    asked = requested_date(request)
     has_day = bool(request.GET.get("as_of")) and not asked.error
     record = next((version for version in versions.values() if has_day and version.in_force(asked.day)), versions[pk])
     marks = request.GET.get("changes") == "1"
-    history = Story(versions.values())
+    history = RecordHistory(versions.values())
     entries = changes.entries([record]) if vars(record)["was_amended"] else []
     actions = [*actions_of(timeline_of(record)), "correct_record", "complete_record", "supervision", "record_contract"]
     allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
@@ -166,7 +166,7 @@ def print_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpRespons
     """
     record = rules.find(records_of(kind), request.user, "print_record", pk=pk)
     official = partial(output.print_one, sheets.get(kind.sheet_code), record, timezone.localdate())
-    return answer_pdf(
+    return pdf_response(
         request,
         partial(print_changes, record) if request.GET.get("changes") == "1" else official,
         name=f"{kind.sheet_code}-{record.pk}",

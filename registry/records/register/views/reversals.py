@@ -7,7 +7,7 @@ from typing import Any
 from django.utils.text import Truncator
 
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.history.changes import Entry
+from nerima_core.history.changes import HistoryEntry
 from registry.filing.procedure.views import RemaindersMixin
 from registry.records.models import Confirmation
 from registry.records.proposals.views.base import RecordFormView
@@ -35,7 +35,7 @@ def actions_of(record: Any) -> tuple[str, ...]:
     return tuple(action for action, is_possible in possible.items() if is_possible)
 
 
-def offered(record: Any, allowed: Collection[str], entries: Iterable[Entry], today: date) -> set[str]:
+def offered(record: Any, allowed: Collection[str], entries: Iterable[HistoryEntry], today: date) -> set[str]:
     """Those of the `allowed` actions that have something to act on; `entries` is the record's history."""
     found, taken = set(allowed) & set(actions_of(record)), {entry.action for entry in entries}
     for undo, step in reversals.FILLED_BY.items():

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from registry.activities.misfits.shapes import quoted
+from registry.activities.consistency.relation_types import quoted
 from registry.activities.models import ActivityVersion
 from registry.filing.states import UNDECIDED
 from registry.records.interview.linked_contracts import outlasting_linkages

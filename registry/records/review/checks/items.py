@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
-from nerima_core.printing.prose.reading import Kind, read, words
+from nerima_core.printing.prose.parser import BlockKind, read, words
 from registry.records.review.checks.words import FREE_TEXT, SENSITIVE, folded, is_no_item
 
 # 「送信する項目と同じ。」, 「送信する項目に同じ」: the list of the other direction once more.
@@ -97,9 +97,9 @@ def _lines(text: str) -> Iterator[str]:
     """The lines without their marks; a heading in brackets that names no direction says nothing of the items."""
     for block in read(text):
         line = words(text, block.span)
-        if block.kind is Kind.ITEM:
+        if block.kind is BlockKind.ITEM:
             yield line[block.marker :].strip()
-        elif block.kind is not Kind.GAP and (block.kind is not Kind.GROUP or _DIRECTION.match(line)):
+        elif block.kind is not BlockKind.GAP and (block.kind is not BlockKind.GROUP or _DIRECTION.match(line)):
             yield line.strip()
 
 

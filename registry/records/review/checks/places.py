@@ -9,7 +9,7 @@ from django.urls import reverse
 from registry.records.filings.links import question_url
 from registry.records.models import Paper, RecordVersion
 from registry.records.review.checks.base import UNWRITTEN
-from registry.records.review.checks.parts import PARTS, Part, request_for
+from registry.records.review.checks.parts import PARTS, MissingPart, request_for
 from registry.records.review.checks.reading import Facet, PaperReading, Reading, field_name, section_key
 from registry.records.review.checks.running import Checked
 from registry.records.sheets.kinds import kind_of, sheet_name
@@ -112,7 +112,7 @@ def _facets(result: Checked) -> list[tuple[tuple[Facet, ...], str]]:
     """Each missing part with where it may be written, the best place first; a finding without parts as one."""
     rule = result.rule
     parts = result.finding.parts if rule.parts_label == UNWRITTEN else ()
-    own = {part: PARTS.get(part, Part()).facet for part in parts or [""]}
+    own = {part: PARTS.get(part, MissingPart()).facet for part in parts or [""]}
     return [((facet, *rule.fill_in) if facet else rule.fill_in, part) for part, facet in own.items()]
 
 

@@ -5,8 +5,8 @@ from datetime import date
 
 from django.utils import timezone
 
-from nerima_core.organization import modules
-from registry.records.interview.script import questions_of
+from nerima_core.organization import features
+from registry.records.interview.question_definitions import questions_of
 from registry.records.models import RecordVersion
 from registry.records.review.checks.base import Finding, Rule, Spot
 from registry.records.review.checks.reading import Facet, Reading, sentences, text_of, told
@@ -70,7 +70,7 @@ def _is_filed(kind: RecordKind, record: RecordVersion) -> bool:
 def is_missing(kind: RecordKind, record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
     """Whether a sheet that `record` calls for is neither among `records`, those of its proposal, nor in another."""
     is_beside = any(kind_of(one) is kind and not one.is_end for one in records)
-    return not is_beside and modules.is_on(kind.code) and not _is_filed(kind, record)
+    return not is_beside and features.is_on(kind.code) and not _is_filed(kind, record)
 
 
 def _missing_sheets(reading: Reading) -> Finding | None:

@@ -11,11 +11,11 @@ from typing import cast
 from django.db.models import Model
 from django.urls import reverse
 
-from nerima_core.common.rows import RowsField
-from registry.records.interview import script
+from nerima_core.common.row_fields import RowsField
+from registry.records.interview import question_definitions
 from registry.records.interview.unconfirmed import Unconfirmed, confirmed_part, says_unknown, unconfirmed_of
 from registry.records.models import Paper, Proposal, RecordVersion
-from registry.records.partners.changes import changes_partner
+from registry.records.partners.replacements import changes_partner
 from registry.records.register.services.revisions import START_FIELDS
 from registry.records.review.checks.items import ItemLists, read_items
 from registry.records.review.checks.words import folded
@@ -148,7 +148,7 @@ class Reading:
     @cached_property
     def settled(self) -> set[str]:
         """The codes of rules, and the parts, that choices have answered."""
-        return script.settled(self.records)
+        return question_definitions.settled(self.records)
 
     @cached_property
     def unconfirmed(self) -> list[Unconfirmed]:

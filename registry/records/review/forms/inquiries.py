@@ -5,8 +5,8 @@ from typing import Any, NamedTuple
 
 from django import forms
 
-from nerima_core.common.forms import WardForm
-from nerima_core.web.forms import text_box
+from nerima_core.common.forms import ProjectForm
+from nerima_core.web.forms import textarea_field
 from registry.records.models import Paper, Proposal, RecordVersion
 from registry.records.papers.layouts import headings_of
 from registry.records.review.services.inquiries import Participant, participants, sides_of
@@ -22,19 +22,19 @@ class Subject(NamedTuple):
     place: str = ""
 
 
-class InquiryTextForm(WardForm):
+class InquiryTextForm(ProjectForm):
     """回答 and 再度の照会: a text."""
 
-    text = text_box("内容", rows=6)
+    text = textarea_field("内容", rows=6)
 
 
-class AskInquiryForm(WardForm):
+class AskInquiryForm(ProjectForm):
     """照会: whom, about what, and the question."""
 
     asking = forms.ChoiceField(label="照会元", widget=forms.RadioSelect(attrs={"class": "boxes-v"}))
     asked = forms.ChoiceField(label="照会先", widget=forms.RadioSelect(attrs={"class": "boxes-v"}))
     about = forms.ChoiceField(label="対象", required=False, help_text="案件全体についての照会は、変更不要です。")
-    text = text_box("照会の内容", rows=6)
+    text = textarea_field("照会の内容", rows=6)
 
     def __init__(self, *args: Any, proposal: Proposal, actor: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

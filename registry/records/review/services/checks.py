@@ -5,8 +5,8 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError, StaleEdit
-from nerima_core.history.writing import Actor
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import User
 from registry.records.models import CheckAnswer, Proposal
 from registry.records.review.checks import RULES, Level
@@ -21,7 +21,7 @@ def answer_check(proposal: Proposal, *, rule: str, reason: str, lock: int, actor
     `lock`: that of the answer which stood when the form was opened, 0 for none. Raises DomainError, StaleEdit,
     ValidationError for an empty reason.
     """
-    proposal = locked(proposal, actor, "answer_check")
+    proposal = lock_and_authorize(proposal, actor, "answer_check")
     asked = RULES[rule]
     if asked.level is Level.STOP:
         raise DomainError(f"「{asked.name}」には「該当なし」と回答できません。記載を修正してください。")
@@ -40,7 +40,7 @@ def answer_check(proposal: Proposal, *, rule: str, reason: str, lock: int, actor
 @transaction.atomic
 def take_back_answer(proposal: Proposal, *, rule: str, lock: int, actor: Actor) -> CheckAnswer:
     """答えの取消し: the warning stands again; the answer stays in the trail. Raises StaleEdit."""
-    proposal = locked(proposal, actor, "take_back_answer")
+    proposal = lock_and_authorize(proposal, actor, "take_back_answer")
     answer = _standing(proposal, rule)
     if answer is None or answer.is_taken_back:
         raise StaleEdit(answer)

@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from django.db import transaction
 
-from nerima_core.history.writing import Actor, Write
-from nerima_core.organization.locks import locked
+from nerima_core.history.write_context import Actor, WriteContext
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import User
 from registry.filing.sheets import comment_services as cells
 from registry.filing.sheets.comment_base import Comment, CommentState
@@ -33,7 +33,7 @@ def comment_on_proposal(
 
     They take the place of what the same person said there in this review.
     """
-    proposal = locked(proposal, actor, "comment_on_proposal")
+    proposal = lock_and_authorize(proposal, actor, "comment_on_proposal")
     own = proposal.comments.filter(written_by=actor, state=CommentState.UNDER_REVIEW)
     standing = {comment.field: comment for comment in own if comment.is_about(part)}
     about = {} if isinstance(part, Proposal) else column_of(part)
@@ -53,4 +53,4 @@ def end_review(proposal: Proposal, status: Status, *, actor: Actor, action: str,
     if proposal.status not in UNDER_REVIEW:
         return []
     fresh = proposal.comments.filter(state=CommentState.UNDER_REVIEW)
-    return cells.end_review(fresh, Write(actor, action, reason), is_returned=status == Status.DRAFT)
+    return cells.end_review(fresh, WriteContext(actor, action, reason), is_returned=status == Status.DRAFT)

@@ -10,11 +10,11 @@ from django.db import transaction
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable, named
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department, Role, User
 from registry.records.models import (
     EntryKind,
@@ -94,7 +94,7 @@ def ask_inquiry(
 
     Raises DomainError.
     """
-    proposal = locked(proposal, actor, "ask_inquiry")
+    proposal = lock_and_authorize(proposal, actor, "ask_inquiry")
     sides = sides_of(actor, proposal)
     asking = asking or next((side for side in sides if side.party != asked.party), None)
     if asking not in sides or asked not in participants(proposal) or asked.party == asking.party:
@@ -183,7 +183,7 @@ def _require_asker(inquiry: Inquiry, actor: User) -> None:
 
 def _locked(inquiry: Inquiry, actor: User, action: str) -> Inquiry:
     lock_proposal(inquiry.proposal)
-    return locked(inquiry, actor, action, ["proposal__department__parent"])
+    return lock_and_authorize(inquiry, actor, action, ["proposal__department__parent"])
 
 
 def _write(inquiry: Inquiry, kind: EntryKind, text: str, actor: User, action: str) -> InquiryEntry:

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from nerima_core.common import municipality, regime
-from nerima_core.common.rows import date_in
+from nerima_core.common.row_fields import date_in
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Department
 from registry.records.contracts.copied_terms import copied_term_remarks
-from registry.records.interview.script import questions
+from registry.records.interview.question_definitions import questions
 from registry.records.models import ActGround, RecordVersion
 from registry.records.models.parts import WithPartner
 from registry.records.partners.names import names_several

@@ -9,12 +9,12 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_POST
 
-from nerima_core.common.boxes import typed_in
-from nerima_core.common.text import row_number
-from nerima_core.common.views import answer_form, go_to
+from nerima_core.common.field_values import typed_in
+from nerima_core.common.text import parse_pk
+from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.refusals import refusals_as_message, refusals_in
+from nerima_core.web.error_handling import errors_to_form, errors_to_message
 from registry.records.models import Proposal
 from registry.records.proposals.views.base import PROPOSALS
 from registry.records.review.checks import RULES
@@ -52,20 +52,20 @@ def answer_check(request: HttpRequest, pk: int, rule: str) -> HttpResponse:
         row = PROPOSALS.get(pk=pk)
         return answer_closed(request, row, "点検への回答", row, refusal, typed_in(form))
     if form.is_valid():
-        with refusals_in(form):
+        with errors_to_form(form):
             services.answer_check(proposal, rule=rule, actor=request.user, **form.cleaned_data)
             messages.success(request, f"「{RULES[rule].name}」に該当なしと回答しました。")
             return _back(request, proposal, rule)
     context = _context(request.user, proposal, {rule: form})
-    return answer_form(request, "records/proposal_checks.html", context, invalid=True)
+    return render_form(request, "records/proposal_checks.html", context, invalid=True)
 
 
 @require_POST
 def take_back_answer(request: HttpRequest, pk: int, rule: str) -> HttpResponse:
     """答えの取消し."""
     proposal = rules.find(PROPOSALS, request.user, "take_back_answer", pk=pk)
-    lock = row_number(request.POST.get("lock", ""))
-    with refusals_as_message(request):
+    lock = parse_pk(request.POST.get("lock", ""))
+    with errors_to_message(request):
         services.take_back_answer(proposal, rule=_known(rule), lock=-1 if lock is None else lock, actor=request.user)
         messages.success(request, f"「{RULES[rule].name}」への回答を取り消しました。")
     return _back(request, proposal, rule)
@@ -101,4 +101,4 @@ def _known(rule: str) -> str:
 
 
 def _back(request: HttpRequest, proposal: Proposal, rule: str) -> HttpResponse:
-    return go_to(request, f"{reverse('proposal_checks', args=[proposal.pk])}#check-{rule}")
+    return htmx_redirect(request, f"{reverse('proposal_checks', args=[proposal.pk])}#check-{rule}")

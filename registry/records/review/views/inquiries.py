@@ -6,8 +6,8 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
 from nerima_core.organization import rules
-from nerima_core.web.editing import ActionView, ServiceFormView
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.service_views import ActionView, ServiceFormView
 from registry.records.models import Inquiry, InquiryState
 from registry.records.proposals.views.base import PROPOSALS, ProposalFormView
 from registry.records.review.forms.inquiries import AskInquiryForm, InquiryTextForm

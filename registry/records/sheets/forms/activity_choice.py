@@ -8,7 +8,7 @@ from django.db.models import F, Q
 from django.utils import timezone
 
 from registry.activities.models import Activity, ActivityVersion
-from registry.activities.transfers.holders import with_successors
+from registry.activities.transfers.responsible_departments import with_successors
 from registry.records.models import RecordVersion
 from registry.records.sheets.kinds import kind_of
 

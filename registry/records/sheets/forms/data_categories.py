@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from nerima_core.web.forms import RowForm
+from nerima_core.web.forms import OptimisticLockForm
 from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.sheets.data_categories import FIELDS, UNCONFIRMED, suggestions
 
@@ -32,7 +32,7 @@ def show_suggestions(form: Any, record: Any) -> None:
         form[name].help_text += suggested.get(name, "")
 
 
-class DataCategoriesForm(RowForm):
+class DataCategoriesForm(OptimisticLockForm):
     """要配慮個人情報・特定個人情報の確認."""
 
     sensitive_data = forms.ChoiceField(label="要配慮個人情報", required=False)

@@ -2,7 +2,7 @@
 
 from django import forms
 
-from nerima_core.web.forms import area
+from nerima_core.web.forms import textarea_widget
 from registry.records.models import LinkageVersion
 from registry.records.sheets.forms.parts import PARTNER_HELP, OutsourcingField
 from registry.records.sheets.forms.records import NUMBER_BOX, RecordForm, date_boxes, typed_fields
@@ -29,10 +29,10 @@ class LinkageForm(RecordForm):
         labels = LINKAGE.labels
         widgets = {
             "activity_number": forms.TextInput(attrs=NUMBER_BOX),
-            "purpose": area(4),
-            "linkage_form": area(3),
-            "provided_items": area(4),
-            "received_items": area(4),
+            "purpose": textarea_widget(4),
+            "linkage_form": textarea_widget(3),
+            "provided_items": textarea_widget(4),
+            "received_items": textarea_widget(4),
             **date_boxes("linked_on", "linked_until", "changed_on"),
         }
         help_texts = PARTNER_HELP | {

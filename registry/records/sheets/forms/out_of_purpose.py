@@ -6,7 +6,7 @@ from django import forms
 from django.utils import timezone
 
 from nerima_core.organization.models import Department
-from nerima_core.web.forms import area
+from nerima_core.web.forms import textarea_widget
 from registry.activities.forms import checked_number
 from registry.records.models import OutOfPurposeUseVersion
 from registry.records.sheets.forms.parts import (
@@ -39,7 +39,7 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
         widgets = GROUND_WIDGETS | {
             "activity_number": forms.TextInput(attrs=NUMBER_BOX),
             "providing_number": forms.TextInput(attrs=NUMBER_BOX),
-            "purpose": area(4),
+            "purpose": textarea_widget(4),
             **date_boxes("period_from", "period_to", "continues_from", "applied_on"),
         }
         help_texts = (

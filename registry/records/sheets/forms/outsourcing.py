@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from nerima_core.web.forms import area
+from nerima_core.web.forms import textarea_widget
 from nerima_core.web.interview import CHIPS
 from registry.records.models import OutsourcingVersion
 from registry.records.models.outsourcings import Arrangement
@@ -32,10 +32,10 @@ class OutsourcingForm(PeriodForm, RecordForm):
         labels = OUTSOURCING.labels
         widgets = {
             "activity_number": forms.TextInput(attrs=NUMBER_BOX),
-            "purpose": area(4),
-            "work": area(6),
-            "items": area(4),
-            "protection": area(4),
+            "purpose": textarea_widget(4),
+            "work": textarea_widget(6),
+            "items": textarea_widget(4),
+            "protection": textarea_widget(4),
             **date_boxes(
                 "period_from", "period_to", "continues_from", "contract_from", "contract_to", "clauses_signed_on",
                 "return_certificate_on",

@@ -6,9 +6,9 @@ from typing import Any
 from django import forms
 from django.db.models import Q
 
-from nerima_core.common.last_days import last_day_text
+from nerima_core.common.inclusive_end_dates import last_day_text
 from nerima_core.common.wareki import format_date
-from nerima_core.web.forms import area
+from nerima_core.web.forms import textarea_widget
 from registry.activities.kinds import ItemKind
 from registry.records.models import Criterion, Ground, Outsourcing, OutsourcingVersion, UseForm
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
@@ -184,7 +184,7 @@ GROUND_HELP = {
     "applied_on": "この日から効力が生じます。審議会には事後に報告します。",
     "ground_reason": "相当の理由または特別の理由があると判断した根拠を入力します。",
 }
-GROUND_WIDGETS = {"ground_reason": area(3)}
+GROUND_WIDGETS = {"ground_reason": textarea_widget(3)}
 
 
 def with_criterion(names: Iterable[str]) -> list[str]:

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from nerima_core.web.forms import area
+from nerima_core.web.forms import textarea_widget
 from registry.records.models import ProvisionVersion
 from registry.records.models.grounds import ForeignBasis
 from registry.records.sheets.forms.parts import (
@@ -42,10 +42,10 @@ class ProvisionForm(PeriodForm, GroundsForm, RecordForm):
         labels = PROVISION.labels
         widgets = GROUND_WIDGETS | {
             "activity_number": forms.TextInput(attrs=NUMBER_BOX),
-            "purpose": area(4),
-            "items": area(4),
-            "demanded_measures": area(4),
-            "foreign_information": area(3),
+            "purpose": textarea_widget(4),
+            "items": textarea_widget(4),
+            "demanded_measures": textarea_widget(4),
+            "foreign_information": textarea_widget(3),
             **date_boxes("period_from", "period_to", "continues_from", "applied_on"),
         }
         help_texts = (

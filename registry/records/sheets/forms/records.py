@@ -5,9 +5,9 @@ from typing import Any
 
 from django import forms
 
-from nerima_core.common.forms import WardModelForm
+from nerima_core.common.forms import ProjectModelForm
 from nerima_core.common.validators import reason_text
-from nerima_core.web.forms import ECHO, area
+from nerima_core.web.forms import ECHO, textarea_widget
 from registry.activities.forms import checked_number
 from registry.filing.checkbox_explanations import clean_explanations
 from registry.records.partners.questions import ask_in_correction
@@ -41,7 +41,7 @@ def evidence_field() -> forms.CharField:
     )
 
 
-class RecordForm(WardModelForm):
+class RecordForm(ProjectModelForm):
     """What all records share: the lock of the row that was opened."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
@@ -54,7 +54,9 @@ class RecordForm(WardModelForm):
             field.help_text = reworded(str(field.help_text))
         ask_for_categories(self)
         if asks_reason:
-            self.fields["reason"] = forms.CharField(label="正誤の理由", widget=area(3), validators=[reason_text])
+            self.fields["reason"] = forms.CharField(
+                label="正誤の理由", widget=textarea_widget(3), validators=[reason_text]
+            )
             self.fields["evidence"] = evidence_field()
             if "partner_name" in self.fields:
                 ask_in_correction(self, self.instance)

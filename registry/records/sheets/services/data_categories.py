@@ -10,7 +10,7 @@ from django.utils import timezone
 from nerima_core.common.wareki import format_date
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.records.models import RecordVersion
 from registry.records.proposals.services.locks import locked_record

@@ -6,7 +6,7 @@ from django.db import transaction
 
 from nerima_core.common import wareki
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from registry.records.models import RecordVersion
 from registry.records.proposals.services.locks import locked_record
 

@@ -10,7 +10,7 @@ from django.db import transaction
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import with_note
 from nerima_core.organization import rules
 from registry.records.models import SheetStatus, Survey, SurveyPolicy, SurveyRow, SurveySheet

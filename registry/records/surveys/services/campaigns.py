@@ -12,7 +12,7 @@ from django.db.models import QuerySet
 from nerima_core.common.countdown import Countdown
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders, roles_for
 

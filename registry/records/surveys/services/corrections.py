@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from nerima_core.common.municipality import localize
-from nerima_core.history.writing import Write
+from nerima_core.history.write_context import WriteContext
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders, roles_for
@@ -29,7 +29,7 @@ def announce_correction(record: RecordVersion) -> None:
             tell(user, mailable(words), row.sheet.get_absolute_url())
 
 
-def follow_period(record: RecordVersion, write: Write) -> None:
+def follow_period(record: RecordVersion, write: WriteContext) -> None:
     """Count a record only in the surveys of years in which it was in force, closed ones too. The answers stay."""
     kind = kind_of(record)
     if kind not in KINDS_ASKED:

@@ -11,10 +11,10 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.history.bulk import create_all_as
 from nerima_core.history.errors import DomainError
-from nerima_core.history.writing import Actor
+from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable, with_note
 from nerima_core.organization import rules
-from nerima_core.organization.locks import locked
+from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import with_predecessors
 from nerima_core.web.tasks import open_rows
@@ -63,7 +63,7 @@ def refresh_survey(survey: Survey, *, actor: Actor, on: date, due_on: date | Non
     A submitted sheet that gets a further row goes back to its department. A record that a correction took out of the
     year keeps its row, which is no longer counted. `due_on` is a new deadline for all sheets. Raises DuePassed.
     """
-    survey = locked(survey, actor, "refresh_survey")
+    survey = lock_and_authorize(survey, actor, "refresh_survey")
     if due_on is not None:
         _set_due(survey, due_on, "refresh_survey", "調査の対象を更新したため", actor, on)
     rows = {surveys.key_of_row(row): row for row in SurveyRow.objects.filter(survey=survey)}
@@ -116,7 +116,7 @@ def remind_survey(survey: Survey, *, actor: Actor, on: date) -> Reminded:
 
     Raises DomainError.
     """
-    survey = locked(survey, actor, "remind_survey")
+    survey = lock_and_authorize(survey, actor, "remind_survey")
     (waiting,) = open_rows("surveys", on)
     words = f"{survey}の調査票が未提出です。{due_words(survey.due_on, on)}"
     return remind(waiting.filter(survey=survey), words, action="remind_survey", actor=actor, on=on, task="surveys")
@@ -125,7 +125,7 @@ def remind_survey(survey: Survey, *, actor: Actor, on: date) -> Reminded:
 @transaction.atomic
 def close_survey(survey: Survey, *, actor: Actor, on: date) -> Survey:
     """状況調査の締切り: no further answer; sheets that were not submitted say so and are not counted."""
-    survey = locked(survey, actor, "close_survey")
+    survey = lock_and_authorize(survey, actor, "close_survey")
     survey.store_as(actor, action="close_survey", status=SurveyStatus.CLOSED, closed_on=on)
     for sheet in survey.sheets.filter(status=SheetStatus.DRAFT):
         sheet.store_as(actor, action="close_survey", status=SheetStatus.UNANSWERED)
@@ -135,7 +135,7 @@ def close_survey(survey: Survey, *, actor: Actor, on: date) -> Survey:
 @transaction.atomic
 def move_survey_due(survey: Survey, *, due_on: date, reason: str, actor: Actor, on: date) -> Survey:
     """回答期限の変更, told to the departments that have not submitted. Raises DuePassed, ReasonRequired."""
-    survey = locked(survey, actor, "move_survey_due")
+    survey = lock_and_authorize(survey, actor, "move_survey_due")
     return _set_due(survey, due_on, "move_survey_due", reason, actor, on)
 
 
@@ -145,7 +145,7 @@ def reopen_survey(survey: Survey, *, due_on: date, reason: str, actor: Actor, on
 
     Raises DuePassed, ReasonRequired.
     """
-    survey = locked(survey, actor, "reopen_survey")
+    survey = lock_and_authorize(survey, actor, "reopen_survey")
     survey.status, survey.closed_on = SurveyStatus.OPEN, None
     for sheet in survey.sheets.filter(status=SheetStatus.UNANSWERED):
         sheet.store_as(actor, action="reopen_survey", reason=reason, status=SheetStatus.DRAFT)

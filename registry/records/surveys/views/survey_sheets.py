@@ -13,9 +13,9 @@ from nerima_core.history import changes, conflicts
 from nerima_core.history.conflicts import Difference
 from nerima_core.organization import rules
 from nerima_core.web.columns import Column, state_column
-from nerima_core.web.editing import ServiceFormView
+from nerima_core.web.error_handling import errors_to_form
 from nerima_core.web.lists import ListView
-from nerima_core.web.refusals import refusals_in
+from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.sheets import sheet_html, sheet_pdf
 from registry.records.models import SurveyRow, SurveySheet
 from registry.records.surveys import surveys
@@ -72,7 +72,7 @@ class AnswerSurveyView(ServiceFormView):
         return page_of(self.request, self.object.rows.filter(in_scope=True).order_by("by_consent", "position", "pk"))
 
     def form_valid(self, form: Any) -> HttpResponse:
-        with refusals_in(form):
+        with errors_to_form(form):
             try:
                 return self.succeed(self.call_service(answers=form.answers()))
             except StaleAnswers as refusal:

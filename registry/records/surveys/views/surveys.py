@@ -9,10 +9,10 @@ from django.utils.functional import cached_property
 from nerima_core.common.paging import ListPage
 from nerima_core.organization import rules
 from nerima_core.web.columns import NUMBER, Column, state_column
-from nerima_core.web.editing import ServiceFormView
 from nerima_core.web.filters import ChipFilter
 from nerima_core.web.forms import MoveDueForm
 from nerima_core.web.lists import ListView
+from nerima_core.web.service_views import ServiceFormView
 from registry.records.models import SheetStatus, Survey, SurveyPolicy, SurveyRow
 from registry.records.surveys import surveys
 from registry.records.surveys.forms import OpenSurveyForm, RefreshSurveyForm

@@ -1,0 +1,135 @@
+"""The fields for 区側の出席者 and the items' explainers. Likely titles stand beside them, with nothing chosen."""
+
+import re
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from django import forms
+
+from councils.minutes.attendee_suggestions import explainers_of, heads_of, regulars_of, titles_in
+from councils.minutes.drafting import ward_side_of
+from councils.minutes.importing.speakers import MEMBER_ROLES
+from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
+from councils.models import AgendaItem, Meeting
+from nerima_core.common.forms import ProjectForm
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.validators import long_text
+from nerima_core.web.forms import textarea_field
+
+_MAX_EXPLAINER = 60
+_MAX_TITLE = 80
+
+
+class OfferField(forms.MultipleChoiceField):
+    """Offered titles to tick. One that is no longer on offer when the page comes back counts like a typed one."""
+
+    def __init__(self, label: str, titles: Iterable[str]) -> None:
+        choices = [(title, title) for title in dict.fromkeys(titles)]
+        super().__init__(label=label, choices=choices, required=False, widget=forms.CheckboxSelectMultiple)
+
+    def valid_value(self, value: str) -> bool:
+        return True
+
+
+class SpeakerFieldsForm(ProjectForm):
+    """What the forms share that ask who was there for the ward."""
+
+    explained: Sequence[AgendaItem] = ()
+
+    def add_offers(
+        self, meeting: Meeting, items: Sequence[AgendaItem], named: Sequence[str], *, speakers: Sequence[str] = ()
+    ) -> None:
+        """Offer the regulars, the items' heads and explainers, and `speakers`, unless they are `named` already."""
+        self.meeting = meeting
+        self.heads = heads_of(items, meeting.held_on)
+        heads = [title for item in items for title in self.heads[item.pk].values()]
+        likely = [*regulars_of(meeting), *heads, *explainers_of(items), *speakers]
+        self.offered = [title for title in likely if title not in named]
+        self.fields["attending"] = OfferField("出席者の候補", self.offered)
+
+    def add_explainers(self, items: Sequence[AgendaItem]) -> None:
+        """Add a field for each item, after `add_offers`. Only one that this user changed is written."""
+        self.explained = items
+        for item in items:
+            self.fields[f"explainer-{item.pk}"] = forms.CharField(
+                label=f"「{item}」の説明者",
+                required=False,
+                max_length=_MAX_EXPLAINER,
+                initial=item.explainer,
+                show_hidden_initial=True,
+                widget=forms.TextInput(attrs={"autocomplete": "off", "aria-label": f"説明者：{item}"}),
+            )
+            heads = [] if item.explainer else list(self.heads[item.pk].values())
+            self.fields[f"explaining-{item.pk}"] = OfferField(f"「{item}」の説明者の候補", heads)
+
+    def explainer_fields(self, item: AgendaItem) -> dict[str, Any]:
+        """Return what `councils/_explainer.html` shows."""
+        return {"item": item, "typed": self[f"explainer-{item.pk}"], "offers": self[f"explaining-{item.pk}"]}
+
+    def clean_speakers(self, name: str) -> None:
+        """Join what was ticked to what was typed, as `explainers` and `titles`. `name` is the field of the 区側."""
+        given = self.cleaned_data
+        self.explainers: dict[int, str] = {}
+        self.titles = [*titles_in(given.get(name, "")), *given.get("attending", [])]
+        for item in self.explained:
+            typed = f"explainer-{item.pk}"
+            ticked = given.get(f"explaining-{item.pk}", [])
+            if typed in given and (ticked or typed in self.changed_data):
+                self.explainers[item.pk] = "、".join(dict.fromkeys([*ticked, *titles_in(given[typed])]))
+                self._count_as_present(typed, titles_in(self.explainers[item.pk]))
+        self.titles = list(dict.fromkeys(self.titles))
+        if name in self.changed_data and any(len(title) > _MAX_TITLE for title in self.titles):
+            self.add_error(name, f"1つの職名は{_MAX_TITLE}字までです。職名の間は「、」で区切ってください。")
+
+    def _count_as_present(self, name: str, explainers: Sequence[str]) -> None:
+        """Add those who explained to the 区側, unless they are members. `name` is their field."""
+        check = SpeakerCheck(self.meeting)
+        for title in explainers:
+            if title not in self.titles and check.names_a_member(title):
+                self.add_error(name, str(MemberNamed(title)))
+            elif not re.fullmatch(MEMBER_ROLES, title):
+                self.titles.append(title)
+
+
+class WardSpeakersForm(SpeakerFieldsForm):
+    """区側の出席者 and every item's explainer, on the day or afterwards."""
+
+    def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.named = ward_side_of(meeting)
+        items = list(meeting.items.filter(is_removed=False))
+        self.fields["titles"] = textarea_field(
+            localize_lazy("区側の出席者"),
+            rows=2,
+            required=False,
+            validators=[long_text],
+            help_text="職名を「、」で区切ります。",
+        )
+        self.initial["titles"] = "、".join(self.named)
+        self.fields["shown_titles"] = forms.CharField(widget=forms.HiddenInput, required=False)
+        self.initial["shown_titles"] = self.initial["titles"]
+        self.add_offers(meeting, items, self.named)
+        self.add_explainers(items)
+
+    @property
+    def explainer_rows(self) -> list[dict[str, Any]]:
+        """Return the fields of each item."""
+        return [self.explainer_fields(item) for item in self.explained]
+
+    def clean(self) -> dict[str, Any]:
+        if not self.errors:
+            self._keep_later_changes()
+        self.clean_speakers("titles")
+        return self.cleaned_data
+
+    def _keep_later_changes(self) -> None:
+        """The page stays open through a meeting, while a colleague may add or remove a title."""
+        shown = titles_in(self.cleaned_data["shown_titles"])
+        stored = titles_in(self.initial["titles"])
+        kept = [title for title in titles_in(self.cleaned_data["titles"]) if title in stored or title not in shown]
+        added = [title for title in stored if title not in shown]
+        self.cleaned_data["titles"] = "、".join([*kept, *added])
+
+    def arguments(self) -> dict[str, Any]:
+        """Return the arguments of `name_ward_speakers`."""
+        return {"titles": self.titles, "explainers": self.explainers}

@@ -1,0 +1,168 @@
+"""The values of minutes (会議要録) from the roles of their lines, and from what the clerk typed in their place.
+
+Text is never dropped: what is not stored, or is stored on an uncertain reading, is quoted in an `ImportIssue` with its
+line.
+"""
+
+import re
+from collections import defaultdict
+from dataclasses import replace
+
+from councils.minutes.importing.agenda import read_agenda
+from councils.minutes.importing.attendees import read_attendees
+from councils.minutes.importing.datatypes import ImportIssue, MinutesText, Severity, fold
+from councils.minutes.importing.headings import heading_of, title_of
+from councils.minutes.importing.line_classifier import propose
+from councils.minutes.importing.line_roles import PEOPLE, Answers, LineRole, MinutesLine, Value
+from councils.minutes.importing.papers import read_papers
+from councils.minutes.importing.source import MinutesSource
+from councils.minutes.importing.speakers import Speakers
+from councils.minutes.importing.times import has_day, read_when
+from councils.minutes.importing.utterances import read_utterances
+from nerima_core.common.plausibility import kinds
+from nerima_core.common.plausibility.kinds import ValueKind, normalised
+from nerima_core.history.errors import DomainError
+
+_PLACE_BEHIND = re.compile(r"\s+(?=[\d０-９]?\s*[【（(]?(?:(?:開催)?(?:場\s*所|会\s*場)|於))")
+_NOT_CLOSED = re.compile(r"[□☐](?:一部|全部)?非公開|非公開\w*理由:(?:[-―ー]|なし|$)")
+
+
+def read_minutes(source: MinutesSource, answers: Answers | None = None) -> MinutesText:
+    """Raises DomainError for a file that has nothing of minutes; whatever else is missing is asked for."""
+    answers = answers or Answers()
+    doubts = list(source.doubts)
+    corrected = [(number, answers.texts.get(number, text)) for number, text in source.lines]
+    lines = propose(source._replace(lines=corrected), answers.roles, doubts)
+    parts: dict[LineRole, list[MinutesLine]] = defaultdict(list)
+    for line in lines:
+        parts[line.role].append(line)
+        if line.role not in (LineRole.LEFT_OUT, LineRole.HEADING):
+            _check(line, doubts, is_corrected=line.number in answers.texts)
+    if answers == Answers() and not parts.keys() & {
+        LineRole.TITLE,
+        LineRole.DATE,
+        LineRole.ATTENDEES,
+        LineRole.ITEM,
+        LineRole.SPEAKER,
+    }:
+        raise DomainError("会議要録として読めません。見つからないもの: 標題、日時、出席者、議題、発言者")
+    values = _values(parts, doubts)
+    typed = {name: text for name, text in answers.values.items() if text != values.get(name)}
+    doubts = [one for one in doubts if one.column not in {Value(name).label for name in typed}]
+    values |= typed
+    title = title_of(values[Value.TITLE])
+    first_date = next((line.number for line in parts[LineRole.DATE] or parts[LineRole.TITLE] if line.value), 0)
+    held_on, starts_at, ends_at = read_when(values[Value.DATE], first_date if values[Value.DATE] else 0, doubts)
+    people = read_attendees(lines, doubts, typed)
+    blocks, titles = read_agenda(lines, doubts)
+    items = [item for block in blocks for item in block.items]
+    said = read_utterances(lines, titles, Speakers([*people.members, *people.absent], people.officials), doubts)
+    text = MinutesText(
+        title=values[Value.TITLE],
+        body=typed.get(Value.BODY, title.body),
+        term=_number(typed, Value.TERM, title.term),
+        session=_number(typed, Value.SESSION, title.session),
+        when=values[Value.DATE],
+        held_on=held_on,
+        starts_at=starts_at,
+        ends_at=ends_at,
+        place=values[Value.PLACE],
+        members=people.members,
+        ward_side=people.officials,
+        observers=values[Value.OBSERVERS],
+        blocks=blocks,
+        said=said,
+        papers=read_papers([(line.number, line.value) for line in parts[LineRole.PAPER]], items, doubts),
+        doubts=doubts,
+        absent=people.absent,
+        attendees=people.printed,
+        closed_ground=values[Value.CLOSED_GROUND],
+        lines=lines,
+        typed=set(typed),
+    )
+    text.doubts = with_columns([*doubts, *_lacking(text)], lines)
+    return text
+
+
+def _check(line: MinutesLine, doubts: list[ImportIssue], *, is_corrected: bool) -> None:
+    """Normalises a line that is stored, and asks about one that is implausible. What is said keeps its footnotes."""
+    kind = ValueKind.ITEMS if line.role in (*PEOPLE, LineRole.TITLE, LineRole.DATE, LineRole.PLACE) else ValueKind.TEXT
+    if kind is ValueKind.ITEMS and (usual := normalised(line.value, kind)) != line.value:
+        doubts.append(ImportIssue(line.number, line.text, "注の記号を除きました。"))
+        line.value = usual
+    if not is_corrected and (words := kinds.doubt(line.text, kind if line.role in PEOPLE else ValueKind.TEXT)):
+        doubts.append(ImportIssue(line.number, line.text, f"{words}行の文字を確認してください。", Severity.RISKY))
+
+
+def with_columns(doubts: list[ImportIssue], lines: list[MinutesLine]) -> list[ImportIssue]:
+    """In the order of the file, and each without a column under the role of its line."""
+    labels = {line.number: line.role.label for line in lines}
+    named = (doubt if doubt.column else replace(doubt, column=labels.get(doubt.line, "")) for doubt in doubts)
+    return sorted(named, key=lambda doubt: doubt.line)
+
+
+def _values(parts: dict[LineRole, list[MinutesLine]], doubts: list[ImportIssue]) -> dict[str, str]:
+    """Those that are one text."""
+
+    def joined(role: LineRole, joint: str = " ") -> str:
+        return joint.join(line.value for line in parts[role]).replace("\t", " ").strip()
+
+    # 「会議録」 may stand above the name of the meeting.
+    parts[LineRole.TITLE].sort(key=lambda line: title_of(line.value).parts == {"kind"})
+    title, place, observers = joined(LineRole.TITLE), joined(LineRole.PLACE), joined(LineRole.OBSERVERS)
+    when, *behind = _PLACE_BEHIND.split(joined(LineRole.DATE), maxsplit=1)
+    if behind:
+        heading = heading_of(behind[0])
+        place = f"{heading.rest if heading else behind[0].lstrip('於：: ')} {place}".strip()
+    if not when and has_day(title) and (dated := re.search(r"(?:令和|平成|昭和|\d{4}年)[^度]*?月.*?日", title)):
+        when = dated[0]
+    return {
+        Value.TITLE: title.removesuffix("（案）"),  # Minutes print this mark until they are settled.
+        Value.DATE: when,
+        Value.PLACE: place,
+        Value.OBSERVERS: observers,
+        Value.CLOSED_GROUND: _closed_ground(parts[LineRole.OPENNESS], parts[LineRole.OBSERVERS], doubts),
+    }
+
+
+def _number(typed: dict[str, str], name: Value, read: int | None) -> int | None:
+    if name not in typed:
+        return read
+    found = re.fullmatch(r"第?(\d{1,4})[期回]?", fold(typed[name]))
+    return int(found[1]) if found else None
+
+
+def _closed_ground(openness: list[MinutesLine], observers: list[MinutesLine], doubts: list[ImportIssue]) -> str:
+    """A meeting that was closed, even in part, comes in as closed: its minutes must not be published by accident."""
+    column = Value.CLOSED_GROUND.label
+    for lines in (openness, observers):
+        words = " ".join(line.value for line in lines).replace("\t", " ")
+        chosen = _NOT_CLOSED.sub("", fold(words))
+        if "非公開" in chosen or (lines is openness and re.fullmatch("(?:.*:)?(?:不可|否)", chosen)):
+            # 「公開・非公開」 with a circle drawn round one of them, which a file's text does not show.
+            weight = Severity.RISKY if re.search("(?<![非部])公開[・/](?:一部)?非公開", chosen) else Severity.NOTE
+            question = "非公開の会議として取り込みます。会議要録は公開できません。"
+            doubts.append(ImportIssue(lines[0].number, words, question, weight, column=column))
+            return words
+    if (words := " ".join(line.value for line in openness)) and fold(words) != "公開":
+        question = "公開の会議として取り込みます。この文は取り込みません。"
+        doubts.append(ImportIssue(openness[0].number, words, question, column=column))
+    return ""
+
+
+def _lacking(text: MinutesText) -> list[ImportIssue]:
+    nobody = "出席した委員を読み取れません。行を指定するか、入力してください。このままでは、出欠と結果を記録しません。"
+    asked = [
+        (Value.TITLE.label, text.title, "標題がありません。行を指定するか、入力してください。", Severity.MISSING),
+        (
+            Value.SESSION.label,
+            text.session,
+            "第何回の会議か分かりません。回を数字で入力してください。",
+            Severity.MISSING,
+        ),
+        (Value.ATTENDEES.label, text.members, nobody, Severity.RISKY),
+        (Value.PLACE.label, text.place, "読み取れませんでした。", Severity.NOTE),
+        (LineRole.ITEM.label, text.blocks, "議題を読み取れません。議題のない会議として取り込みます。", Severity.OPEN),
+        ("発言", text.said, "発言も要旨も読み取れません。本文のない会議要録として取り込みます。", Severity.OPEN),
+    ]
+    return [ImportIssue(0, name, question, weight, column=name) for name, found, question, weight in asked if not found]

@@ -1,0 +1,47 @@
+"""裁決の状況: what became of the appealed decisions. The tables of a year go on counting the first decision."""
+
+from collections import Counter
+from datetime import date
+
+from django.db.models import Exists, OuterRef
+
+from disclosures.appeals.current_decision import decision_in_force, last_revision, new_kind_of, result_words
+from disclosures.appeals.rules import overturns
+from disclosures.models import Appeal, Outcome, OutcomeKind
+from nerima_core.common import fiscal_year
+
+
+def appeal_years() -> set[int]:
+    """Return the fiscal years in which an appeal was filed or ruled on."""
+    rows = Appeal.objects.standing().values_list("filed_on", "ruled_on")
+    return {fiscal_year.of(day) for days in rows for day in days if day}
+
+
+def results_after_appeal(year: int) -> list[tuple[str, str, str, int]]:
+    """The first decision, the ruling, the result after it, and how many; of the rulings of a fiscal year."""
+    days = (fiscal_year.first_day(year), fiscal_year.last_day(year))
+    rows = (
+        Appeal.objects.standing().filter(ruled_on__range=days).select_related("case", "outcome__case", "filed_against")
+    )
+    others = Appeal.objects.standing().filter(outcome=OuterRef("outcome")).exclude(pk=OuterRef("pk"))
+    counts = Counter(_words(row, has_others=row.has_others) for row in rows.annotate(has_others=Exists(others)))
+    return [(*words, count) for words, count in sorted(counts.items())]
+
+
+def _words(appeal: Appeal, *, has_others: bool) -> tuple[str, str, str]:
+    if appeal.outcome is None:
+        return "不作為", appeal.get_ruling_display(), "―"
+    first = result_words(appeal.outcome, (appeal.filed_against or appeal.outcome).kind)
+    kind = appeal.outcome.kind
+    if overturns(appeal):
+        kind = new_kind_of(appeal)
+    elif appeal.outcome.is_replaced or has_others:  # only these cost queries
+        kind = _kind_in_force(appeal.outcome, appeal.ruled_on or date.max)
+    result = result_words(appeal.outcome, kind) if kind else "未決定"
+    return first, appeal.get_ruling_display(), result
+
+
+def _kind_in_force(outcome: Outcome, day: date) -> str:
+    """Follow the office's own revisions. After a 職権取消し alone, nothing is decided."""
+    decision = decision_in_force(last_revision(outcome, day), day)
+    return "" if decision.kind == OutcomeKind.REVOKED else decision.kind

@@ -1,0 +1,344 @@
+"""The forms of the decision and of its letter, arranged for the desk and opened with what is known."""
+
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import cast
+from zlib import crc32
+
+from django import forms
+from django.forms.boundfield import BoundField
+from django.http import QueryDict
+
+from disclosures.case_page import sender_settings
+from disclosures.cases import prefetches
+from disclosures.decisions.forms.deciding import ABSENT_FIELDS, ABSENT_SECTION, DecideRequestForm
+from disclosures.decisions.forms.documents import DocumentsForm
+from disclosures.decisions.forms.titles import CheckedTitlesField
+from disclosures.decisions.outcomes import DECIDED_APART, SHOWING, WITHHOLDING, draft_of, outcomes_of, under_revision
+from disclosures.decisions.purposes import named_purposes
+from disclosures.decisions.services.deciding import is_held_by_nobody
+from disclosures.decisions.services.documents import undecided_rows
+from disclosures.decisions.title_checks import needs_check
+from disclosures.kinds import RequestKind
+from disclosures.letters import blanks, defaults, values
+from disclosures.letters.facts import senders_of
+from disclosures.letters.forms import CORRECTS, VALUE, LetterForm
+from disclosures.letters.redraft_merge import FACTS, SET_ASIDE
+from disclosures.letters.refusal_reasons import says_nothing
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.letters.validation import IN_CASE
+from disclosures.models import DisclosureRequest, Document, Letter, Method, Outcome, OutcomeKind, Withholding
+from nerima_core.common.row_fields import Column, RowsFormField
+from nerima_core.printing.prose.placeholders import TO_FILL
+from nerima_core.web.blockers import Blocker
+from nerima_core.web.conditional_forms import ConditionalForm
+
+ROW_PREFIXES = ("text_", "line_", "blank_", "purpose_", VALUE)
+_NAMED_AFTER_TEXT = ("text_", "line_", VALUE)
+_EXECUTION, _PURPOSE = "text_execution", "text_purpose"
+_UNUSUAL = ("decided_on", "is_as_wished", "documents", "part", "leaves_rest", "organ", "basis", "unheard")
+_WITHOUT_GROUNDS = {OutcomeKind.ABSENT, OutcomeKind.DISMISSED}  # the phrases are those of the grounds to refuse
+_LINE = re.compile(r"(・?(?:[^　。]{1,24}　)?)(.*)", re.S)  # its label, and what it says
+
+
+class NumberForm(ConditionalForm):
+    """文書番号, which is asked before there is a letter."""
+
+    number = forms.CharField(label="文書番号", required=False)
+    needed = frozenset({"number"})
+
+    @property
+    def first_fields(self) -> list[BoundField]:
+        """Without those that stand with the letter."""
+        with_letter = ("number", "checked_titles", *sender_settings.NAMES)
+        return [field for field in super().first_fields if field.name not in with_letter]
+
+    @property
+    def sender_fields(self) -> list[BoundField]:
+        """Of the first letter."""
+        return [self[name] for name in sender_settings.NAMES if name in self.fields]
+
+
+class DecisionForm(NumberForm, DecideRequestForm):
+    """The decision, asked beside the departments' answers with nothing chosen; all that is unusual is folded away."""
+
+    GROUPS = (
+        ("phrase", "", ("phrase",)),
+        ("reason", "", ("reason",)),
+        ("titles", "開示しない文書", ("names_titles",)),
+        ("absent", *ABSENT_SECTION),
+    )
+
+    def __init__(
+        self, data: object, *, initial: dict[str, object], case: DisclosureRequest, on: date, asks_day: bool
+    ) -> None:
+        """`asks_day`: there is no 決裁, whose day would be the decision's."""
+        draft = draft_of(case)
+        super().__init__(data, initial=(_values_of(draft) if draft else {}) | initial, case=case, on=on)
+        kind = cast(forms.ChoiceField, self.fields["kind"])
+        kind.choices = [one for one in outcomes_of(case).items() if one[0] not in DECIDED_APART]
+        kind.widget.barred -= {OutcomeKind.PARTIAL}  # type: ignore[attr-defined]  # its parts are typed on this page
+        self.reveal("kind", "phrase", outcomes_of(case).keys() - SHOWING - _WITHOUT_GROUNDS)
+        self.optional_notes["reason"] = "不開示のときは必須"
+        self.fields["reason"].help_text = "この請求の具体的な事実を入力します。通知書に記載されます。"
+        unasked = ("transferred_to", "conferred_on", *(() if asks_day else ("decided_on",)))
+        self.fields = {name: one for name, one in self.fields.items() if name not in unasked}
+        unusual = (f"{'決定した日、' * asks_day}希望への対応、一部のみの決定など", _UNUSUAL)
+        self.SECTIONS = (unusual,)  # type: ignore[assignment]
+        self.lists_parts = not (draft and draft.kind in WITHHOLDING) and not under_revision(case)
+        # Every letter offers the other methods, so only a day or electronic data is for the clerk to grant.
+        self.opens_all = case.wished_on is not None or case.wished_method == Method.ONLINE
+        if "is_as_wished" in self.fields and not self.opens_all:
+            self.fields["is_as_wished"].initial = "yes"
+        self.opens_all |= bool(draft and (draft.part or draft.draft_scope["documents"] or draft.organ or draft.basis))
+        if case.kind != RequestKind.DISCLOSURE:  # the department reads the decision, not the letter
+            self.fields["reason"].required = True
+            self.fields["reason"].help_text = "応じるときは、その内容も入力します。通知書に記載し、所管課に表示します。"
+
+    def titles_to_check(self, draft: Outcome) -> BoundField | None:
+        """Return the boxes for the titles as the previewed draft has them, if its notice needs their check."""
+        documents = [document for document in undecided_rows(draft.case) if draft.covers(document)]
+        if not (documents and needs_check(draft.kind, hides_titles=draft.hides_titles)):
+            return None
+        cast(CheckedTitlesField, self.fields["checked_titles"]).offer(documents)
+        self.needed |= {"checked_titles"}
+        del self.optional_notes["checked_titles"]
+        return self["checked_titles"]
+
+    def _document_of(self, part: Withholding) -> Document:
+        return cast(dict[str, Document], self.documents)[str(part.document_id)]
+
+    @property
+    def suggested_kind(self) -> OutcomeKind | None:
+        """Return the result that the documents and their parts amount to."""
+        if self.case.kind != RequestKind.DISCLOSURE:
+            return None
+        if self.documents:
+            return OutcomeKind.PARTIAL if self.parts else OutcomeKind.FULL
+        return OutcomeKind.ABSENT if is_held_by_nobody(self.case) else None
+
+    def opinions(self) -> list[tuple[str, str]]:
+        """Return what stands beside the questions: each department's answer, and the parts to withhold."""
+        lines = []
+        for referral in prefetches.standing(self.case, "referrals"):
+            if referral.answered_on:
+                held = "保有あり" if referral.is_held else "保有なし"
+                lines.append((referral.department.name, f"{held}　{referral.opened('opinion')}"))
+        if not self.lists_parts:
+            return lines
+        for part in self.parts:
+            title = self._document_of(part).opened("title")
+            article = part.ground.article if part.ground else ""
+            lines.append(("開示しない部分", f"{title}：{part.opened('part')}　{article}\n{part.opened('reason')}"))
+        return lines
+
+
+def _values_of(draft: Outcome) -> dict[str, object]:
+    values = {name: getattr(draft, name) for name in ("kind", "decided_on", "basis", "unheard")}
+    values |= {name: draft.opened(name) for name in ("part", "reason", *ABSENT_FIELDS)} | {"organ": draft.organ_id}
+    values["names_titles"] = draft.kind == OutcomeKind.REFUSED and not draft.hides_titles
+    if draft.is_as_wished is not None:
+        values["is_as_wished"] = "yes" if draft.is_as_wished else "no"
+    return {**values, **draft.draft_scope, "documents": [str(pk) for pk in draft.draft_scope["documents"]]}
+
+
+class FoundForm(DocumentsForm):
+    """The undecided documents with their withheld parts. It is bound only where the user has changed them.
+
+    Where somebody else has changed them since the page was opened, it opens again with theirs: `is_replaced`.
+    """
+
+    lock = None  # type: ignore[assignment]
+    seen = forms.CharField(widget=forms.HiddenInput)
+    prefix = "found"
+
+    def __init__(self, sent: QueryDict, *, case: DisclosureRequest) -> None:
+        rows = self.rows_of(case, undecided_rows(case))
+        seen = case.key.digest(json.dumps(rows).encode())
+        super().__init__(sent, initial=rows | {"seen": seen}, case=case)
+        self.is_replaced = bool(sent) and self["seen"].data != seen
+        tables = [one for one in self.visible_fields() if self["seen"].data == seen]
+        self.is_bound = any(_cells(one, one.data) != _cells(one, one.initial) for one in tables)
+        self.is_open = self.is_bound or self.is_replaced or any(TO_FILL in one["reason"] for one in rows["withheld"])
+        self.is_open |= any(says_nothing(part["reason"]) for part in rows["withheld"])
+
+    def saved_texts(self) -> dict[str, str]:
+        """Each table as `common.submitted_input` gives what was typed into it."""
+        texts = {}
+        for table in self.visible_fields():
+            names = [column.name for column in _columns(table) if not column.choices]
+            lines = ("　".join(row[name] for name in names) for row in table.initial)
+            texts[f"{table.html_name}.{names[0]}"] = "\n".join(lines)
+        return texts
+
+
+def _columns(table: BoundField) -> Sequence[Column]:
+    return cast(RowsFormField, table.field).columns
+
+
+def _cells(table: BoundField, rows: Sequence[Mapping[str, str]]) -> list[list[str]]:
+    """A text field of one line drops the line ends of its value."""
+    return [["".join(row[column.name].splitlines()) for column in _columns(table)] for row in rows]
+
+
+@dataclass(frozen=True)
+class LetterFormRow:
+    """One entry of the letter: what it says, where that came from, and the fields that change it."""
+
+    label: str
+    value: str
+    source: str
+    fields: list[BoundField]
+    is_open: bool
+
+    @property
+    def is_asked(self) -> bool:
+        """Return whether it has no value yet, so that its fields stand in view under their own labels."""
+        return not self.value
+
+
+class RowsForm(LetterForm):
+    """The letter's editor with a field for each line of 開示の実施. What was not sent keeps its default."""
+
+    def __init__(
+        self,
+        sent: Mapping[str, object],
+        letter: Letter,
+        *,
+        stored: Letter | None,
+        is_overtaken: bool,
+        is_replacement: bool,
+    ) -> None:
+        """`is_overtaken`: somebody has saved the letter since it was shown, so what was typed replaces other texts."""
+        words = decrypt_letter(letter)
+        self.is_new = stored is None or _EXECUTION not in LetterForm.of(stored) | decrypt_letter(stored).get(
+            SET_ASIDE, {}
+        )
+        self.is_new |= bool(stored and stored.follows_ruling and not stored.number)  # drafted with its 裁決書
+        self.drafted = {name: "" if text == TO_FILL else text for name, text in LetterForm.of(letter).items()}
+        self.lines = self.drafted.get(_EXECUTION, "").splitlines()
+        to_fill = [_EXECUTION] if self.lines else []
+        super().__init__(words=words, to_fill=to_fill, is_replacement=is_replacement, initial=dict(self.drafted))
+        known, names = defaults.Defaults(letter), iter(self.blanks)
+        self.printed = {text: code for code, (_, text) in words.get(FACTS, {}).items()}  # the code of each fact
+        self.fixed = words.get("fixed", {})
+        if self.is_new and self.lines:
+            self.printed["{hall}　{office}".format_map(senders_of(letter))] = "office"
+        self.line_fields = [list(self._add_fields(place, known, names)) for place in range(len(self.lines))]
+        self.asks_settings = known.policy.pk is None and bool(self.blanks)
+        self.purposes = defaults.purposes_of(letter) if self.drafted.get(_PURPOSE) == "" else {}
+        is_answered = _PURPOSE in self.drafted and self.drafted[_PURPOSE] == named_purposes(letter)
+        self.purpose_source = "所管課の回答" if is_answered else ""
+        about = self.drafted.get("text_subject", "") + self.drafted.get("text_documents", "")
+        for department, found in self.purposes.items():
+            self.fields[f"purpose_{department.pk}"] = forms.ChoiceField(
+                label=f"利用目的を転記する{department.name}の業務またはファイル",
+                required=False,
+                choices=[("", "選択してください"), *((name, name) for name in found)],
+                initial=defaults.likely_purpose(found, about),
+            )
+            notes = {_PURPOSE: "台帳から選択しない場合は必須", f"purpose_{department.pk}": "選択または入力が必須"}
+            self.optional_notes = notes | self.optional_notes
+            self.needed -= {_PURPOSE}
+        self.defaults = {self.add_prefix(name): self[name].initial for name in self.fields}
+        typed = self._edited(sent) if is_overtaken else {}
+        self.data = {name: sent.get(name, typed.get(plain_name(name), one)) for name, one in self.defaults.items()}
+        self.data["lock"], self.is_bound = letter.lock, True
+
+    def _edited(self, sent: Mapping[str, object]) -> dict[str, str]:
+        """Those texts that differ from the one after which their field is named, by their plain names."""
+        edited = {}
+        for name, text in ((name, str(text).replace("\r\n", "\n")) for name, text in sent.items()):
+            plain = plain_name(name)
+            label = _split(self.drafted.get(plain, ""))[0] if plain.startswith("line_") else ""
+            if name not in (plain, _named_after(plain, label + text)):
+                edited[plain] = text
+        return edited
+
+    def add_prefix(self, field_name: str) -> str:
+        """A field is named after the text that it replaces: another decision drafts another text, which then holds."""
+        is_text = field_name.startswith(_NAMED_AFTER_TEXT)
+        return _named_after(field_name, self.drafted[field_name]) if is_text else field_name
+
+    def _add_fields(self, place: int, known: defaults.Defaults, names: Iterator[str]) -> Iterator[str]:
+        line, name = self.lines[place], f"line_{place}"
+        fact = self.printed.get(said := _split(line)[1])
+        value_fields = [VALUE + key for key in values.names_in(self.words, line) if VALUE + key in self.fields]
+        yield from value_fields
+        for blank in self._blanks_in(line):
+            self.fields[name := next(names)].initial = known.of(blank)
+            yield name
+        follows_sheets = fact == "copy_cost" and fact in self.fixed
+        if not (TO_FILL in line or follows_sheets or value_fields):
+            self.drafted[name] = line
+            initial = (known.place() or said) if fact == "office" else said
+            self.fields[name] = forms.CharField(label=_heading(line), required=False, max_length=400, initial=initial)
+            self.needed |= {name}
+            yield name
+
+    def _blanks_in(self, line: str) -> list[blanks.Blank]:
+        return blanks.blanks_of(line, keys=values.blank_names(self.words, line))
+
+    def clean(self) -> dict[str, object]:
+        """Put the lines and the chosen purposes into their sections."""
+        given = self.cleaned_data
+        if self.lines:
+            typed = ((line, given.get(f"line_{place}")) for place, line in enumerate(self.lines))
+            given[_EXECUTION] = "\n".join(_split(line)[0] + text if text else line for line, text in typed)
+        if self.purposes and not given.get(_PURPOSE):
+            given[_PURPOSE] = "\n".join(dict.fromkeys(self._chosen().values()))
+        return super().clean()
+
+    def _chosen(self) -> dict[str, str]:
+        names = ((self.cleaned_data.get(f"purpose_{one.pk}"), found) for one, found in self.purposes.items())
+        return {name: found[name] for name, found in names if name}
+
+    def rows(self, gaps: Sequence[Blocker], *, has_all: bool) -> list[LetterFormRow]:
+        """利用目的, the lines of 開示の実施, and every other field with a gap; with `has_all`, each printed section."""
+        given, found = self.cleaned_data, []
+        if _PURPOSE in self.fields:
+            names = [*(f"purpose_{one.pk}" for one in self.purposes), _PURPOSE]
+            source = "、".join(self._chosen()) or self.purpose_source
+            found.append(self._row("利用目的", given.get(_PURPOSE, ""), source, names))
+        lines = given.get(_EXECUTION, "").splitlines()
+        for line, drafted, names in zip(lines, self.lines, self.line_fields, strict=False):
+            source = defaults.source_of(self._blanks_in(drafted), self.printed.get(_split(drafted)[1], ""))
+            found.append(self._row(_heading(line), _split(line)[1], source, names))
+        others = dict.fromkeys(gap.field for gap in gaps if gap.field in self.fields and gap.code != IN_CASE)
+        shown = {"number", _PURPOSE, *([_EXECUTION] if self.lines else [])}
+        texts = others | {f"text_{key}": None for key in self.keys if has_all and self.drafted[f"text_{key}"]}
+        for name in (name for name in texts if name not in shown):
+            names = [name, *(field for field, text_field in self.value_fields.items() if text_field == name)]
+            if CORRECTS + name in self.fields:
+                names.append(CORRECTS + name)
+            found.append(self._row(str(self[name].label), "" if name in others else given.get(name, ""), "", names))
+        return found
+
+    def _row(self, label: str, value: str, source: str, names: Sequence[str]) -> LetterFormRow:
+        fields = [self[name] for name in names]
+        is_typed = any(one.errors or one.data != self.defaults[one.html_name] for one in fields)
+        source = "下書きから" if not self.is_new else source and f"{source}から"
+        if not value or TO_FILL in value:
+            return LetterFormRow(label, "", "", fields, True)
+        return LetterFormRow(label, value, "" if is_typed else source, fields, is_typed)
+
+
+def _named_after(name: str, text: str) -> str:
+    return f"{name}_{crc32(text.encode()):x}"
+
+
+def plain_name(name: str) -> str:
+    """Of a field of `RowsForm`, without the text after which it is named."""
+    return name.rpartition("_")[0] if name.startswith(_NAMED_AFTER_TEXT) else name
+
+
+def _split(line: str) -> tuple[str, str]:
+    label, said = _LINE.findall(line)[0]
+    return label, said
+
+
+def _heading(line: str) -> str:
+    return _split(line)[0].strip("・　") or "その他"

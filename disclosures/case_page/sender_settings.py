@@ -1,0 +1,71 @@
+"""What the first letter needs to know of the municipality: asked beside the letter, and kept as its settings."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from copy import deepcopy
+from dataclasses import replace
+
+from django import forms
+from django.utils import timezone
+
+from disclosures.letters.services.encrypted_texts import decrypt_letter, seal_words
+from disclosures.models import Letter
+from nerima_core.common import municipality
+from nerima_core.organization import rules, services
+from nerima_core.organization.models import OrganHead, User, Ward
+from nerima_core.organization.municipality import organ_name
+from registry.file_register.defaults import typed_counter
+
+_FIELDS = {
+    "address": forms.CharField(label="庁舎の所在地", max_length=120, required=False),
+    "telephone": forms.CharField(label="担当課の電話番号", max_length=40, required=False),
+    "head_name": forms.CharField(max_length=80, required=False, help_text="空欄の場合は、職名のみ記載します。"),
+}
+NAMES = tuple(_FIELDS)
+
+
+def fields_for(user: User) -> dict[str, forms.Field]:
+    """The head's name may stay unset, so it is asked only along with the others."""
+    ours = municipality.current()
+    unset = [name for name in ("address", "telephone") if not getattr(ours, name)]
+    if not (unset and ours.name and rules.may(user, "edit_organization")):
+        return {}
+    fields = deepcopy(_FIELDS)
+    fields["address"].initial = typed_counter(timezone.localdate())[1]
+    fields["head_name"].label = f"{ours.head}の氏名"
+    return {name: fields[name] for name in unset + ["head_name"] * (not OrganHead.objects.exists())}
+
+
+def remember_sender(given: Mapping[str, str], *, actor: User) -> None:
+    """Raises NotPermitted, ValidationError."""
+    ward = Ward.objects.select_for_update().get()
+    if contact := _contact(given):
+        for name, text in contact.items():
+            setattr(ward, name, text)
+        services.save_ward(ward, actor=actor, reason="最初の通知書の作成")
+    if name := given.get("head_name", ""):
+        head = OrganHead(organ=services.head_organ(actor=actor), title=ward.facts.head, name=name)
+        head.full_clean()
+        head.save_as(actor, action="edit_organization")
+
+
+@contextmanager
+def previewed(given: Mapping[str, str]) -> Iterator[None]:
+    """Inside the block the municipality has the typed address and telephone."""
+    ours = municipality.current()
+    municipality.remember(replace(ours, **_contact(given)))  # type: ignore[arg-type]
+    try:
+        yield
+    finally:
+        municipality.remember(ours)
+
+
+def preview_signer(letter: Letter, given: Mapping[str, str]) -> None:
+    """Let an unsaved letter of the municipality's head bear the typed name."""
+    words = decrypt_letter(letter)
+    if given.get("head_name") and words["issuer"] == organ_name():
+        seal_words(letter, words | {"issuer": f"{words['issuer']}　{given['head_name']}"})
+
+
+def _contact(given: Mapping[str, str]) -> dict[str, str]:
+    return {name: given[name] for name in ("address", "telephone") if given.get(name)}

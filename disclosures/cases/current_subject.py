@@ -1,0 +1,25 @@
+"""What a request asks for, once it was mended or parts were withdrawn. The request itself keeps its first wording."""
+
+from datetime import date
+
+from disclosures.cases import prefetches
+from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
+from nerima_core.common.wareki import format_date
+
+
+def present_subject(case: DisclosureRequest, until: date = date.max) -> str:
+    """The latest wording, and a line for each withdrawal. No title: a letter may have to keep a document secret."""
+    subject, lines, mended_on = case.opened("subject"), [], date.min
+    for mended in prefetches.standing(case, "corrections"):
+        if mended.wording and mended.corrected_on <= until:
+            subject, mended_on = mended.opened("wording"), mended.corrected_on
+            lines = [f"（{format_date(mended_on)}の補正後の内容）"]
+    for row in prefetches.standing(case, "outcomes") if case.status != RequestStatus.WITHDRAWN else ():
+        if row.kind == OutcomeKind.WITHDRAWN and row.decided_on <= until:
+            remaining, part = row.opened("remaining") if mended_on <= row.decided_on else "", row.opened("part")
+            subject, day = remaining or subject, format_date(row.decided_on)
+            what = f"「{part}」" if part else "一部"
+            lines.append(
+                f"（{day}に{what}を取り下げた後の内容）" if remaining else f"（{day}に取り下げた{what}を除く。）"
+            )
+    return "\n".join([subject, *lines])

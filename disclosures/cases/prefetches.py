@@ -1,0 +1,179 @@
+"""The rows that belong to a request, read for one request or prefetched for many.
+
+The steps of a request read them from here, so the dashboard takes the very steps of the request's page without a query
+for each request.
+"""
+
+from collections.abc import Callable, Hashable, Sequence
+from copy import copy
+from functools import cache
+from typing import Any, cast
+
+from django.db.models import Exists, ForeignKey, Model, OuterRef, Prefetch, QuerySet, prefetch_related_objects
+
+from disclosures.deadlines.renewals import renewal_count
+from disclosures.models import DisclosureRequest, Letter
+from disclosures.models.requests import AboutRequest
+from nerima_core.common.request_cache import remember, request_cached
+from nerima_core.dispatches.models import Status
+from nerima_core.dispatches.papers import PaperStatus
+
+# By the name of the relation, what is joined to its rows.
+RELATIONS = {
+    "appeals": ["outcome", "organ"],
+    "corrections": [],
+    "documents": [],
+    "executions": [],
+    "handovers": ["execution"],
+    "letters": ["organ"],
+    "notes": [],
+    "outcomes": [],
+    "proofs": ["kind"],
+    "referrals": ["department__parent__parent__parent"],
+    "third_parties": ["document"],
+    "withholdings": ["ground"],
+}
+_OF_THE_PAGE = RELATIONS | {
+    "appeal_events": [], "appeal_parties": ["third_party"], "copies": [], "new_withholdings": ["document", "ground"],
+    "originals": [], "recipient_notices": [], "applications": [], "payments": [],
+}  # fmt: skip
+# The key of a row that is only previewed: no stored row has it, and a query may ask for it.
+UNSAVED = -1
+
+
+def prefetch(cases: Sequence[DisclosureRequest], *names: str) -> None:
+    """One query for each relation; all of them unless named. For reading only: a later write is not seen."""
+    lookups = [Prefetch(one, _joined(_all(one), one), to_attr=f"prefetched_{one}") for one in names or RELATIONS]
+    prefetch_related_objects(cases, *lookups)
+    for case in () if names else cases:
+        case.read_once = _kept(case)
+        for name in RELATIONS:
+            remember(_stored, every(case, name), case, name)
+
+
+def prefetch_decided(cases: Sequence[DisclosureRequest]) -> None:
+    """Prefetch all that the steps after a decision read. A relation without rows takes no query."""
+    if not cases:
+        return
+    rows = for_page(DisclosureRequest.objects.filter(pk__in=[case.pk for case in cases]))
+    flags = list(rows.values(*(f"has_{name}" for name in _OF_THE_PAGE)))
+    for name in _OF_THE_PAGE:
+        if any(row[f"has_{name}"] for row in flags):
+            prefetch(cases, name)
+            continue
+        for case in cases:
+            setattr(case, f"prefetched_{name}", [])
+    for case in cases:
+        _link_rows(case)
+
+
+def for_page(cases: QuerySet[DisclosureRequest]) -> QuerySet[DisclosureRequest]:
+    """Each knows which of its relations have rows, for `prefetch_page`."""
+    return cases.annotate(**_relation_flags())
+
+
+@cache
+def _relation_flags() -> dict[str, Exists]:
+    return {f"has_{name}": Exists(_all(name).filter(case=OuterRef("pk"))) for name in _OF_THE_PAGE}
+
+
+def prefetch_page(case: DisclosureRequest) -> None:
+    """All rows of a request of `for_page`, which lead to one another without a query."""
+    for name in _OF_THE_PAGE:
+        found = _stored(case, name) if getattr(case, f"has_{name}") else []
+        setattr(case, f"prefetched_{name}", found)
+        remember(_stored, found, case, name)
+    _link_rows(case)
+
+
+def _link_rows(case: DisclosureRequest) -> None:
+    case.read_once = _kept(case)
+    rows = {(type(row), row.pk): row for name in _OF_THE_PAGE for row in every(case, name)}
+    for row in rows.values():
+        for field in row._meta.concrete_fields:
+            if field.is_relation and (other := rows.get((field.related_model, getattr(row, field.attname)))):
+                setattr(row, field.name, other)
+
+
+def once[T](case: DisclosureRequest, key: Hashable, read: Callable[[], T]) -> T:
+    """Something else that is read for a request; only once where all its rows were prefetched, or by a page."""
+    kept = _kept(case) if case.read_once is None else case.read_once
+    if key not in kept:
+        kept[key] = read()
+    return cast(T, kept[key])
+
+
+@request_cached
+def _kept(case: DisclosureRequest) -> dict[object, object]:
+    """Shared by all instances of the request that one page loads; elsewhere new each time."""
+    return {}
+
+
+@request_cached
+def _stored(case: DisclosureRequest, name: str) -> list[Any]:
+    return list(_joined(getattr(case, name).all(), name))
+
+
+def every(case: DisclosureRequest, name: str) -> list[Any]:
+    """Revoked rows too."""
+    found: list[Any] | None = getattr(case, f"prefetched_{name}", None)
+    return _stored(case, name) if found is None else found
+
+
+def has_none(case: DisclosureRequest, model: type[Model]) -> bool:
+    """Whether its rows of that model were prefetched, and there were none."""
+    name = cast(ForeignKey, model._meta.get_field("case")).remote_field.related_name
+    return getattr(case, f"prefetched_{name}", None) == []
+
+
+def standing(case: DisclosureRequest, name: str) -> list[Any]:
+    """Without the revoked rows, and without a decision's draft."""
+    return [row for row in every(case, name) if not (row.is_removed or (name == "outcomes" and row.is_draft))]
+
+
+def of(parent: Any, name: str) -> list[Any]:
+    """The standing rows of a relation that belong to one row of the request: `of(appeal, "appeal_parties")`."""
+    field = parent._meta.model_name
+    rows = [row for row in standing(parent.case, name) if getattr(row, f"{field}_id") == parent.pk]
+    for row in rows:  # it may have changes that are not saved yet
+        setattr(row, field, parent)
+    return rows
+
+
+def issued(case: DisclosureRequest, kind: str, **about: Model | None) -> list[Letter]:
+    """The letters of a kind `about` these rows that were issued and not cancelled, the latest first."""
+    found = [one for one in every(case, "letters") if one.kind == kind and one.status == PaperStatus.ISSUED]
+    keys = {f"{name}_id": row and row.pk for name, row in about.items()}
+    found = [one for one in found if all(getattr(one, name) == key for name, key in keys.items())]
+    return [one for one in reversed(found) if one.stage != Status.CANCELLED]
+
+
+def last_issued(case: DisclosureRequest, kind: str, **about: Model | None) -> Letter | None:
+    """The first of `issued`."""
+    return next(iter(issued(case, kind, **about)), None)
+
+
+def with_rows(case: DisclosureRequest, **rows: list[Any]) -> DisclosureRequest:
+    """For a preview: a copy of the request that has these rows, by relation, in place of the stored ones."""
+    preview = copy(case)
+    for name, own in rows.items():
+        setattr(preview, f"prefetched_{name}", own)
+    return preview
+
+
+def copied[Row: AboutRequest](row: Row, case: DisclosureRequest) -> Row:
+    """A row of `case` that can be changed without changing the one that was prefetched."""
+    row = copy(row)
+    row.case = case  # type: ignore[attr-defined]
+    return row
+
+
+def _all(name: str) -> QuerySet:
+    return cast(type[Model], DisclosureRequest._meta.get_field(name).related_model)._default_manager.all()
+
+
+def _joined(rows: Any, name: str) -> Any:
+    rows = rows.with_dispatch() if name == "letters" else rows
+    if name == "corrections":
+        rows = rows.annotate(renewals=renewal_count())
+    return rows.select_related(*_OF_THE_PAGE[name]) if _OF_THE_PAGE[name] else rows

@@ -1,0 +1,32 @@
+"""What whoever decides a request should know. None of it refuses a decision."""
+
+from collections.abc import Iterator
+from datetime import date
+
+from disclosures.cases import special_rules
+from disclosures.cases.responsible_organs import ResponsibleOrgans
+from disclosures.decisions.outcomes import SHOWING
+from disclosures.decisions.services.deciding import is_held_by_nobody
+from disclosures.kinds import RequestKind
+from disclosures.models import DisclosureRequest
+from nerima_core.common.wareki import format_date
+
+NOTHING_HELD = "照会した課は全て、保有していないと回答しています。"
+
+
+def notes_on(case: DisclosureRequest) -> list[str]:
+    """Before any result is chosen."""
+    absent = [f"{NOTHING_HELD}文書がないときは「不存在」を選択してください。"] if _is_absent(case) else []
+    return [*absent, *special_rules.notes(case, ResponsibleOrgans(case).bodies())]
+
+
+def warnings_of(case: DisclosureRequest, kind: str, day: date) -> Iterator[str]:
+    """About a decision of that day."""
+    if case.due_on is not None and day > case.due_on:
+        yield f"決定の期限（{format_date(case.due_on)}）を経過した後の決定です。"
+    if kind in SHOWING and _is_absent(case):
+        yield f"{NOTHING_HELD}開示の決定に誤りがないか、確認してください。"
+
+
+def _is_absent(case: DisclosureRequest) -> bool:
+    return case.kind == RequestKind.DISCLOSURE and is_held_by_nobody(case)

@@ -1,0 +1,277 @@
+"""What a letter was drafted from (history.facts). The snapshot is part of its words, and so encrypted with them."""
+
+import operator
+import re
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import suppress
+from copy import copy
+from datetime import date
+
+from django.utils import timezone
+
+from disclosures.appeals import current_decision, letter_facts
+from disclosures.cases.responsible_organs import is_outside_the_act
+from disclosures.deadlines.notice_dates import TERMS
+from disclosures.decisions.services.drafts import why_undecidable
+from disclosures.letters import drafting, redraft_merge
+from disclosures.letters.decision_texts import without_repeats
+from disclosures.letters.drafting import COUNTED_FROM, Words, counted_from
+from disclosures.letters.facts import apply_by, facts_of, senders
+from disclosures.letters.placeholders import PLACES
+from disclosures.letters.revisions import as_notified
+from disclosures.letters.sending_effects import replaced_by
+from disclosures.letters.subjects import subjects_of
+from disclosures.models import Letter, LetterKind
+from disclosures.redaction import page_references as redaction
+from disclosures.redaction.leak_check import hidden_in
+from disclosures.requesters.services.people import person_of
+from nerima_core.common.request_cache import request_cache_scope
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import UNDELIVERED, Dispatch, Status
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.history.fact_snapshots import ChangedFact, Fact, changes, snapshot
+from nerima_core.organization.municipality import organ_name, signature
+from nerima_core.printing.errors import BrokenLayout, NoLayout
+from nerima_core.printing.prose.paste_cleanup import BAR, clean
+from nerima_core.printing.prose.placeholders import alphanumerics, is_unfilled
+from nerima_core.web.blockers import Blocker
+
+# These follow the letter's date, or are the office's own details, which a caution covers.
+_NOT_COMPARED = {"apply_by", "execute_on", "ward", "hall", "issuer", "office", "ward_address", "ward_telephone"}
+# The days, amounts and names that a section must print as the request has them.
+_FIXED = (
+    "due", "first_due", "part_by", "rest_by", "whole_by", "correct_by", "answer_by", "order_by", "copy_cost",
+    "apply_by", "special", "transferred_to",
+)  # fmt: skip
+_REASONS = ("reason", "special_reason", "extension_reason", "mass_reason", "remarks", "absent_part", "absent_reason")
+_VERDICT = re.compile(r"[^、。り\s]+ことを決定")  # in the lead, after 「つぎのとおり」
+_DEPARTS = "請求の登録内容と異なります。変更は請求のページで行い、ここは元に戻してください（{}）"
+_UNCONFIRMED = "請求の登録内容と異なります。誤記の訂正であれば、その旨をチェックして保存してください（登録内容：{}）"
+_FIGURE_OR_NEGATION = re.compile(r"[\d〇一二三四五六七八九十百千万]+|な[いくか]|ません|ず|[不非未無]")
+_EARLIER = {"to_name": "name", "to_postcode": "postcode", "to_address": "address", "text_documents": "documents"}
+
+
+def present_facts(letter: Letter, words: Words, person: Mapping[str, str]) -> list[Fact]:
+    """The addressee first. Without the pages of the marks, for which a letter does not wait."""
+    dated = copy(letter)
+    dated.paper_day = counted_from(letter, words)
+    values = facts_of(dated, person, names_pages=False) | {"signature": signature(letter.organ, letter.paper_day)}
+    facts = [Fact(name, one.label.split("（")[0], values[name]) for name, one in PLACES.items()]
+    if letter.follows_ruling and letter.appeal is not None:
+        lines = [
+            letter.appeal.get_new_kind_display(),
+            *(one for part in current_decision.changes(letter.appeal) for one in part),
+        ]
+        facts.append(Fact("redecision", "裁決に基づく決定の内容", "\n".join(lines).strip()))
+    return [fact for fact in facts if fact.name not in _NOT_COMPARED]
+
+
+def with_snapshot(letter: Letter, words: Words, person: Mapping[str, str]) -> Words:
+    """The words of a new draft, with the facts that it prints."""
+    placed = drafting.places_of(letter)
+    printed = {"signature", "redecision"}.union(*placed.values())
+    if drafting.has_address(letter):
+        printed |= {"postcode", "address"}
+    if letter.outcome and letter.outcome.is_draft:  # its approver decides on these, whether it prints them or not
+        printed |= {"documents", "withheld"}
+    stored = snapshot(fact for fact in present_facts(letter, words, person) if fact.name in printed)
+    words = words | {redraft_merge.FACTS: stored}
+    reasons = _REASONS if letter.kind in (LetterKind.DECISION, *TERMS) else ()  # an appeal's papers argue further
+    fixed = {
+        name: one["key"]
+        for one in words["sections"]
+        for name in (*_FIXED, "documents", "withheld", "part", *reasons)
+        if name in placed.get(one["key"], ()) and ((known := _known(letter, words, name)) or name == "part")
+        if (name != "copy_cost" or "円" in known) and _says(letter, name, known, one["text"])
+    }
+    return words | {"verdict": _VERDICT.findall(words["lead"])} | ({"fixed": fixed} if fixed else {})
+
+
+def _known(letter: Letter, words: Words, name: str) -> str:
+    """The last day to apply follows the letter's date, so the snapshot lacks it."""
+    return (
+        apply_by(letter.case, counted_from(letter, words))
+        if name == "apply_by"
+        else words[redraft_merge.FACTS][name][1]
+    )
+
+
+@request_cache_scope()
+def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
+    """What the request says otherwise than when the draft was made. The caller logs the look before it shows this."""
+    if letter.status != PaperStatus.DRAFT:
+        return []
+    subjects = subjects_of(letter.case, with_own=letter.kind == LetterKind.OWN)
+    writers = [subject.organ for subject in subjects if subject.is_told_by(letter)]
+    if not writers:  # what it tells was taken back, which no new draft mends
+        return []
+    if letter.layout_code and letter.organ not in writers:
+        return [ChangedFact("情報を保有する実施機関", organ_name(letter.organ), "、".join(map(organ_name, writers)))]
+    person = person_of(letter.case)
+    if redraft_merge.FACTS in words:
+        found = changes(words[redraft_merge.FACTS], present_facts(letter, words, person))
+        found = [change for change in found if not _is_only_reworded(letter, change)]
+    else:
+        found = [ChangedFact(label) for label in _proven_changes(letter, words, person)]
+    if (draft := letter.outcome) and draft.is_draft:
+        draft.case = letter.case
+        if why := why_undecidable(draft, timezone.localdate()):
+            found.append(ChangedFact("決定の前提", after=why))
+    return found + [ChangedFact("墨塗りのあるページ")] * redaction.has_wrong_pages(letter, words)
+
+
+def _is_only_reworded(letter: Letter, change: ChangedFact) -> bool:
+    """A draft of an earlier release may give a reason twice, or cite two days. It is true, and keeps its approval."""
+    if as_notified(change.before) == change.after:
+        return True
+    reasons = [letter.outcome.opened("reason")] if letter.outcome else []
+    if letter.appeal:
+        reasons.append(letter.appeal.opened("new_reason"))
+    return any(without_repeats(change.before, reason) == change.after for reason in reasons)
+
+
+def new_addressee(letter: Letter, words: Words) -> list[ChangedFact]:
+    """Of an issued letter that has not left. It stays as it is, but must not be posted so."""
+    stages = [Status.ISSUED] if letter.is_resent_as_issued else [Status.ISSUED, UNDELIVERED]
+    if redraft_merge.FACTS not in words or letter.stage not in stages:
+        return []
+    facts = present_facts(letter, words, person_of(letter.case))
+    return changes(words[redraft_merge.FACTS], [one for one in facts if one.name in ("name", "postcode", "address")])
+
+
+def new_cover(letter: Letter) -> Words:
+    """For the address page of a paper that came back and leaves again as it is: today's addressee, and why."""
+    dispatch = Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).first() if letter.is_resent_as_issued else None
+    if dispatch is None or not dispatch.returns:
+        return {}
+    fresh = drafting.draft(letter, person_of(letter.case))
+    note = f"{dispatch.citation}の{letter.get_kind_display()}の謄本が返戻されましたので、同じものを改めて送付します。"
+    today = timezone.localdate()
+    cover = [note, format_date(today), signature(letter.organ, today), senders(letter.organ, today)["office"]]
+    return {name: fresh[name] for name in ("to_postcode", "to_address", "to_name")} | {"cover": "\n".join(cover)}
+
+
+def new_figures(letter: Letter, words: Words) -> list[ChangedFact]:
+    """Of an issued notice of a decision: the sheets and the cost that the copies have now."""
+    is_issued = letter.kind == LetterKind.DECISION and letter.stage in (Status.ISSUED, Status.SENT, UNDELIVERED)
+    if not is_issued or redraft_merge.FACTS not in words or not letter.case.copies.exists():
+        return []
+    facts = present_facts(letter, words, person_of(letter.case))
+    return changes(words[redraft_merge.FACTS], [one for one in facts if one.name in ("documents", "copy_cost")])
+
+
+def _proven_changes(letter: Letter, words: Words, person: Mapping[str, str]) -> Iterator[str]:
+    """A draft of an earlier release has no snapshot, only digests of some of its parts."""
+    with suppress(NoLayout, BrokenLayout):
+        redrafted = redraft_merge.redrafted_parts(words, drafting.draft(letter, person))
+        yield from (PLACES[place].label for part, place in _EARLIER.items() if part in redrafted)
+    if words.get("decision", "") != letter_facts.drafted_from(letter):
+        yield "裁決に基づく決定の内容"
+    if words.get("terms") and words["terms"] != f"{letter.case.extension_days} {letter.case.rest_by}":
+        yield "決定の期限"
+
+
+def keep_periods(words: Words, day: date) -> None:
+    """The periods that the letter tells run from `day`, whichever date it gets."""
+    words.setdefault(COUNTED_FROM, day.isoformat())
+
+
+def departures(letter: Letter, words: Words) -> Iterator[Blocker]:
+    """The sections in which the typed text says otherwise than the request."""
+    sections = {one["key"]: one for one in words["sections"]}
+    if (verdict := words.get("verdict")) and _VERDICT.findall(words["lead"]) != verdict:
+        yield Blocker.in_field("lead", "前文", _DEPARTS.format("、".join(verdict)))
+    for name, key in words.get("fixed", {}).items():
+        known = _known(letter, words, name)
+        text = sections[key]["text"]
+        if _says(letter, name, known, text):
+            continue
+        may_be_slip = _says(letter, name, known, text, _has_same_figures_and_negations)
+        if may_be_slip and _is_confirmed(words, key, text):
+            continue
+        problem = _UNCONFIRMED if may_be_slip and replaced_by(letter) else _DEPARTS
+        yield Blocker.in_field(f"text_{key}", sections[key]["heading"], problem.format(known or "空欄"))
+
+
+def correctable_sections(words: Words) -> set[str]:
+    """Return the keys of the sections in which a letter that replaces an issued one may mend a slip (誤記の訂正)."""
+    return {key for name, key in words.get("fixed", {}).items() if name not in _FIXED}
+
+
+def confirm_corrections(letter: Letter, words: Words, keys: Collection[str]) -> None:
+    """Note that these sections, as they read now, only mend a slip. In a first letter it is mended in the request."""
+    if not keys or replaced_by(letter) is None:
+        return
+    for section in words["sections"]:
+        if section["key"] in keys:
+            words.setdefault(redraft_merge.CORRECTED, {})[section["key"]] = alphanumerics(section["text"])
+
+
+def _is_confirmed(words: Words, key: str, text: str) -> bool:
+    return bool(words.get(redraft_merge.CORRECTED, {}).get(key) == alphanumerics(text))
+
+
+def rewordings(words: Words) -> Iterator[str]:
+    """A sentence for each section that has a document, a withheld part or a reason in other words than the request."""
+    sections = {one["key"]: one for one in words["sections"]}
+    for name, key in words.get("fixed", {}).items():
+        if name in _FIXED:
+            continue
+        known = words[redraft_merge.FACTS][name][1]
+        typed = sections[key]["text"]
+        is_corrected = _is_confirmed(words, key, typed) and alphanumerics(known) != alphanumerics(typed)
+        if is_corrected or _is_reworded(name, known, typed):
+            yield f"「{sections[key]['heading']}」の記載が、請求の登録内容と異なります。誤記の訂正に限ってください。"
+
+
+def _is_reworded(name: str, known: str, typed: str) -> bool:
+    if name not in ("documents", "withheld", "reason"):
+        return False
+    tables = [[["", "", "", alphanumerics(text)]] if name == "reason" else _rows(text) for text in (known, typed)]
+    return any(
+        entered[1] not in printed[1] or (entered[3] not in ("", printed[3]) and not is_unfilled(entered[3]))
+        for entered, printed in zip(*tables, strict=False)
+    )
+
+
+def _says(letter: Letter, name: str, known: str, text: str, agree: Callable[[str, str], bool] = operator.eq) -> bool:
+    """A table has the same rows. Each title and reason must `agree`, unless it is cleared of blacked-out words."""
+
+    def is_same(entered: str, printed: str) -> bool:
+        return agree(entered, printed) or bool(entered and hidden_in(letter.case).in_text(entered))
+
+    def is_same_reason(entered: str, printed: str) -> bool:
+        """What the request leaves open is the writer's."""
+        return not entered or is_unfilled(entered) or is_same(entered, printed)
+
+    if name in _REASONS:  # only a refusal's takes no further sentence, which would be a further ground
+        is_added_to = name not in ("reason", "absent_part") and alphanumerics(known) in alphanumerics(text)
+        return is_added_to or is_same_reason(alphanumerics(known), alphanumerics(text))
+    if name in _FIXED:
+        return alphanumerics(known) in alphanumerics(text)
+    if name == "part":
+        return is_same(alphanumerics(known), alphanumerics(text))
+    ours, typed = _rows(known), _rows(text)
+    return [cells[0] for cells in ours] == [cells[0] for cells in typed] and all(
+        is_same(*(re.sub(r"^\d+ページ", "", cells[1]) for cells in (one, other)))
+        and (one[2] == other[2] if name == "documents" else _is_same_article(letter, one[2], other[2]))
+        and (letter.kind != LetterKind.DECISION or is_same_reason(one[3], other[3]))
+        for one, other in zip(ours, typed, strict=True)
+    )
+
+
+def _has_same_figures_and_negations(known: str, typed: str) -> bool:
+    """A text that is added or left out whole is no slip either."""
+    return bool(known) == bool(typed) and _FIGURE_OR_NEGATION.findall(known) == _FIGURE_OR_NEGATION.findall(typed)
+
+
+def _is_same_article(letter: Letter, known: str, typed: str) -> bool:
+    """「第2号」 may stand for 「法第78条第1項第2号」. The writer names an unknown article, and an assembly's."""
+    ours, theirs = re.findall(r"\d+", known), re.findall(r"\d+", typed)
+    return not ours or ours[-len(theirs) :] == theirs or is_outside_the_act(letter.case, letter.organ)
+
+
+def _rows(table: str) -> list[list[str]]:
+    return [
+        [*map(alphanumerics, line.split(BAR)), "", "", ""] for line in clean(table).splitlines() if alphanumerics(line)
+    ]

@@ -1,0 +1,83 @@
+"""What may be wrong about letters and does not keep them from going out."""
+
+from collections.abc import Iterator, Sequence
+
+from django.utils import timezone
+
+from disclosures.appeals import letter_facts
+from disclosures.cases.responsible_organs import ResponsibleOrgans, is_outside_the_act
+from disclosures.deadlines.notice_dates import is_of_earlier_term
+from disclosures.letters import execution_terms, fact_snapshots, layout_omissions, refusal_reasons, values
+from disclosures.letters.drafting import CONTACT, Words, has_address, tells_disclosure
+from disclosures.letters.naming import house_of, key_of
+from disclosures.letters.objection_period import EXECUTION
+from disclosures.letters.value_warnings import value_cautions
+from disclosures.models import DisclosureRequest, Letter, LetterKind
+from disclosures.redaction import page_references as redaction
+from disclosures.requesters.services.people import person_of
+from nerima_core.common import municipality
+from nerima_core.common.regime import Regime
+from nerima_core.organization.municipality import organ_name
+
+
+def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
+    """About a draft, a sentence each."""
+    yield from refusal_reasons.doubts(letter, words)
+    yield from fact_snapshots.rewordings(words)
+    yield from value_cautions(letter, words)
+    yield from _shortened_period(letter)
+    yield from _principal_address(letter, words)
+    yield from layout_omissions.undrafted(letter, words)
+    yield from letter_facts.doubts(letter, words)
+    yield from letter_facts.revision_cautions(letter)
+    yield from redaction.cautions(letter, words)
+    written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)
+    if absent := "と".join(label for label, text in _contact().items() if text not in written):
+        yield f"問合せ先に、設定されている{absent}がありません。必要なときは、編集するか下書きを再作成してください。"
+    if absent := "」「".join(_absent_items(letter, words)):
+        yield f"開示の実施に「{absent}」の語句がありません。令第24条第1項の事項を記載しているか確認してください。"
+
+
+def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
+    """The holders that have not told of a longer term that another holder has told of."""
+    for kind in (LetterKind.EXTENSION, LetterKind.MASS):
+        current = [one for one in letters if one.kind == kind and not is_of_earlier_term(case, one)]
+        sent = {organ_name(one.organ) for one in current if one.sent_on}
+        holders = [organ_name(organ) for organ in ResponsibleOrgans(case).of_notices()] if sent else []
+        if len(holders) > 1:
+            yield from (f"{name}の{kind.label}が未発出です。" for name in holders if name not in sent)
+
+
+def _shortened_period(letter: Letter) -> Iterator[str]:
+    """No source says how many days a 相当の期間 has, so a short one is not refused."""
+    row, today = letter.correction or letter.third_party, timezone.localdate()
+    if row and row.is_notice_unsent and row.due_on and row.asked_on < today:
+        left = max((row.due_on - today).days, 0)
+        yield f"本日送付すると、回答の期間は{left}日です。足りないときは、「期限・送付日を登録」で定め直してください。"
+
+
+def _principal_address(letter: Letter, words: Words) -> Iterator[str]:
+    """Where the person lives may be the very thing that a representative who lives apart must not learn."""
+    if not (refusal_reasons.is_to_representative(words) and has_address(letter)):
+        return
+    person = person_of(letter.case)
+    house = house_of(person["principal_address"])
+    if house and house != house_of(person["address"]):
+        for section in words["sections"]:
+            if section["key"] != CONTACT and house in key_of(section["text"]):
+                yield f"「{section['heading']}」に、本人の住所があります。代理人に知らせてよいか確認してください。"
+
+
+def _absent_items(letter: Letter, words: Words) -> list[str]:
+    """No refusal, since the writer may have said them in other words."""
+    if not tells_disclosure(letter) or letter.case.regime != Regime.ACT:
+        return []
+    written = "".join(one["text"] for one in words["sections"] if one["key"] == EXECUTION)
+    printed = {execution_terms.ITEM_OF.get(name) for line in values.lines_of(words) for name in line.names}
+    absent = [item for item in execution_terms.ITEMS if item not in written and item not in printed]
+    return [] if absent and is_outside_the_act(letter.case, letter.organ) else absent
+
+
+def _contact() -> dict[str, str]:
+    ours = municipality.current()
+    return {"所在地": ours.address, "電話番号": ours.telephone}

@@ -1,0 +1,169 @@
+"""What the sending of a letter means for its request: which day it sets, and until when the letter can leave."""
+
+from collections.abc import Sequence
+from copy import copy
+from datetime import date, timedelta
+
+from django.db.models import Model
+
+from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans
+from disclosures.deadlines.notice_dates import ACTS, TERMS, is_of_earlier_term, left_on
+from disclosures.deadlines.services.deadlines import deadline_of
+from disclosures.deadlines.terms import NoticeTooLate
+from disclosures.execution.recipients import untold
+from disclosures.execution.services.third_parties import is_told
+from disclosures.letters import values
+from disclosures.letters.date_extraction import days_in
+from disclosures.letters.drafting import COUNTED_FROM, Words
+from disclosures.letters.named_blanks import NAMED
+from disclosures.letters.notified_values import told_in
+from disclosures.letters.objection_period import EXECUTION
+from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, REPEATED, subjects_of
+from disclosures.letters.visit_days import granted_day, time_to_come
+from disclosures.models import Letter, LetterKind
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services.locks import dispatch_for_draft
+from nerima_core.history.errors import DomainError
+
+# The values that end a period: one set for a reply, which must begin before it ends, and the others.
+_REPLY_PERIODS = ("correct_by", "answer_by", "order_by", "rebut_by")
+_PERIODS = (*_REPLY_PERIODS, "apply_by", "last_day", "execute_on")
+
+
+def replaced_by(letter: Letter) -> Dispatch | None:
+    """The paper that it corrects, or that came back."""
+    if letter.status == PaperStatus.DRAFT:
+        return dispatch_for_draft(kinds.get(Letter.PAPER_KIND), letter).replaces if letter.pk else None
+    own = Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).exclude(replaces=None).first()
+    return own.replaces if own else None
+
+
+def shared_writers(letter: Letter) -> Sequence[Organ]:
+    """The 実施機関 of a decision that several of them notify; else none."""
+    outcome = letter.outcome if letter.kind == LetterKind.DECISION else None
+    writers = ResponsibleOrgans(letter.case).of_outcome(outcome) if outcome else []
+    return writers if len(writers) > 1 else []
+
+
+def registered_day(letter: Letter) -> date | None:
+    """Since when the request counts what it tells as told."""
+    if letter.recipient and letter.case.recipient_notices.filter(untold(), pk=letter.recipient.pk).exists():
+        return None  # also where more was corrected since their notice
+    is_of_earlier_decision = letter.third_party and letter.outcome and not is_told(letter.third_party, letter.outcome)
+    return None if is_of_earlier_decision else left_on(*told_field(letter))
+
+
+def sets_day(letter: Letter) -> bool:
+    """Whether the request learns from this letter's sending when something was told."""
+    is_first_notice = letter.kind == LetterKind.DECISION and not letter.follows_ruling
+    return (
+        is_first_notice
+        or letter.recipient_id is not None
+        or letter.kind
+        in (
+            LetterKind.THIRD_PARTY_TOLD,
+            LetterKind.CONSULTATION,
+            LetterKind.CONSULTATION_DROPPED,
+            *PARTY_LETTERS,
+            *ACTS,
+        )
+    )
+
+
+def told_days(letter: Letter, *own: date | None) -> list[date | None]:
+    """When it counts as told, for each day of this letter's sending: when each writer's first letter had left."""
+    same = {"kind": letter.kind, **{name: getattr(letter, name) for name in ABOUT}}
+    others = letter.case.letters.sent().with_dispatch().filter(**same).exclude(pk=letter.pk).select_related("organ")
+    if (letter.kind in REPEATED or letter.recipient_id) and replaced_by(
+        letter
+    ) is None:  # an earlier letter told an earlier one
+        others = others.filter(paper_day__gte=letter.paper_day)
+    sent = [(one.organ, _counted_day(one, one.sent_on)) for one in others if not is_of_earlier_term(letter.case, one)]
+    writers, found = [] if letter.follows_ruling else shared_writers(letter), []
+    if letter.kind in ACTS:
+        writers = [one.organ for one in subjects_of(letter.case) if one.is_one_of_several and one.is_told_by(letter)]
+    for day in own:
+        days = [*sent, (letter.organ, _counted_day(letter, day))] if day else sent
+        each = [[one for organ, one in days if one and organ == writer] for writer in writers]
+        each = each or [[one for _, one in days if one]]
+        found.append(max(map(min, each)) if all(each) else None)
+    return found
+
+
+def told_field(letter: Letter) -> tuple[Model | None, str]:
+    """The row that says on which day this was told, and the name of that day."""
+    return {
+        LetterKind.DECISION: (letter.outcome, "notified_on"),
+        LetterKind.EXTENSION: (letter.case, "extended_on"),
+        LetterKind.MASS: (letter.case, "mass_notified_on"),
+        LetterKind.CORRECTION: (letter.correction, "asked_on"),
+        LetterKind.THIRD_PARTY: (letter.third_party, "asked_on"),
+        LetterKind.THIRD_PARTY_TOLD: (letter.third_party, "told_on"),
+        LetterKind.CONSULTATION: (letter.appeal, "consulted_on"),
+        LetterKind.CONSULTATION_DROPPED: (letter.appeal, "board_told_on"),
+        LetterKind.OWN: (letter.recipient, "notified_on"),
+        **{kind: (letter.party, name) for kind, name in PARTY_LETTERS.items()},
+    }[LetterKind(letter.kind)]
+
+
+def require_timely(letter: Letter, words: Words, day: date) -> None:
+    """Raise DomainError where its own days have passed by `day`, unless it only repeats or corrects a notice."""
+    if letter.kind in TERMS:
+        case = copy(letter.case)
+        setattr(case, TERMS[letter.kind], _counted_day(letter, day))
+        try:
+            deadline_of(case, as_planned=True)
+        except NoticeTooLate as late:
+            raise NoticeTooLate(f"{late}。この通知書は送付できません。速やかに決定してください。") from None
+    replaced = replaced_by(letter)
+    if (replaced and replaced.counts_from) or (letter.kind == LetterKind.DECISION and COUNTED_FROM in words):
+        return
+    _require_time_to_come(letter, words, day)
+    headings = {section["key"]: section["heading"] for section in words["sections"]}
+    for name in _PERIODS:
+        last = values.day_in(words, name) or _last_written_day(words, NAMED[name].section, letter.paper_day)
+        # A day before the letter's own is a wish that it quotes.
+        if last <= day if name in _REPLY_PERIODS else letter.paper_day <= last < day:
+            heading = headings.get(NAMED[name].section, NAMED[name].label)
+            where = "請求のページの「期限・送付日を登録」で" if letter.kind in ACTS else ""
+            raise DomainError(
+                f"「{heading}」が{format_date(last)}のため、{format_date(day)}には送付できません。"
+                f"{where}期限を定め直し、通知書を作り直してください。発出済みのときは、先に書類を取り消します。"
+            )
+
+
+def _require_time_to_come(letter: Letter, words: Words, day: date) -> None:
+    """A letter that leaves after its date must still arrive while the requester can come."""
+    offered = told_in(words, letter.paper_day).offered_days
+    if not offered or day <= letter.paper_day:
+        return
+    wished_on = granted_day(letter)
+    if wished_on and wished_on >= letter.paper_day:
+        last_day = last_to_send = wished_on
+    else:
+        last_day = offered[-1]
+        last_to_send = last_day - max(time_to_come(offered[0], letter.paper_day), timedelta(days=1))
+    if day > last_to_send:
+        raise DomainError(
+            f"案内した来庁の日（{format_date(last_day)}）に間に合わないため、{format_date(day)}には送付できません。"
+            "「書類の取消し」をして、通知書を作り直してください。"
+        )
+
+
+def _last_written_day(words: Words, key: str, paper_day: date) -> date:
+    """For an end that is not stored, as in a letter of an earlier release. It can only refuse a sending."""
+    text = "".join(section["text"] for section in words["sections"] if section["key"] == key)
+    lines = [line for line in text.splitlines() if key != EXECUTION or "実施できる日" in line]
+    return max(days_in("\n".join(lines), paper_day), default=date.max)
+
+
+def _counted_day(letter: Letter, day: date | None) -> date | None:
+    """A longer term that is notified again after a return was in time if its first posting was."""
+    replaced = replaced_by(letter) if day and letter.kind in TERMS else None
+    while day and replaced:
+        day = min(day, replaced.counts_from or day, *(sent_on for sent_on, _ in replaced.returned_days))
+        replaced = replaced.replaces
+    return day

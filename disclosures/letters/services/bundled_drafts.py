@@ -1,0 +1,75 @@
+"""The drafts that go to 決裁 with a 諮問書 or a 裁決書, and the day that they take from it."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date
+
+from django.db import transaction
+
+from disclosures.appeals import approval_bundles, letter_facts
+from disclosures.appeals.services.redecisions import plan_decision
+from disclosures.letters import drafting, redraft_merge
+from disclosures.letters.drafting import Words
+from disclosures.letters.services.drafts import draft_letter, locked_draft, move_day
+from disclosures.letters.services.encrypted_texts import decrypt_letter, seal_words
+from disclosures.letters.subjects import subjects_of
+from disclosures.models import Appeal, Letter, LetterKind
+from disclosures.requesters.services.people import person_of
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services import approvals
+from nerima_core.history.write_context import Actor
+
+
+@transaction.atomic
+def draft_companions(letter: Letter, *, actor: Actor) -> list[Letter]:
+    """Draft what the letter's bundle lacks, and return the bundle. Raises as `draft_letter`."""
+    letter = locked_draft(letter, actor, "draft_letter")
+    if letter.appeal and letter.kind in approval_bundles.COMPANIONS and approval_bundles.is_ahead(letter):
+        if letter.kind == LetterKind.RULING and not letter.appeal.new_kind:
+            plan_decision(letter.appeal, actor)
+        wanted = (approval_bundles.COMPANIONS[letter.kind], letter.appeal, letter.organ)
+        for subject in subjects_of(letter.case, with_own=False):
+            if (subject.kind, subject.appeal, subject.organ) == wanted:
+                draft_letter(letter.case, about=subject.key, paper_day=letter.paper_day, actor=actor)
+    return approval_bundles.bundle_of(letter)
+
+
+@contextmanager
+def companions_dated(lead: Letter, actor: Actor, action: str) -> Iterator[None]:
+    """Wrap the write that makes the 諮問 or the 裁決. The companions then name its day, and keep their approval."""
+    drafts = approval_bundles.drafts_beside(lead, approval_bundles.COMPANIONS[lead.kind])
+    drafted_before = {draft.pk: _drafted(draft) for draft in drafts}
+    yield
+    for letter in Letter.objects.filter(pk__in=drafted_before, status=PaperStatus.DRAFT):
+        if letter.appeal:
+            words = decrypt_letter(letter)
+            redraft_merge.replace_lines(words, drafted_before[letter.pk], _drafted(letter))
+            with approvals.kept(Letter.PAPER_KIND, letter, actor=actor, action=action):
+                _name_day(letter, letter.appeal, words)
+                seal_words(letter, words)
+                letter.store_as(actor, action=action, lock=letter.lock + 1)
+
+
+def _drafted(letter: Letter) -> Words:
+    """Leave out the tables: they name no day, and must stay as they were approved."""
+    words = drafting.draft(letter, person_of(letter.case))
+    return words | {"sections": [section for section in words["sections"] if not section["columns"]]}
+
+
+def _name_day(letter: Letter, appeal: Appeal, words: Words) -> None:
+    """Put the day into the snapshot, and into the lines that the writer has reworded."""
+    if letter.kind == LetterKind.DECISION:
+        name = "ruled_on"
+        blank = approval_bundles.DAY_OF_APPROVAL
+        text = letter_facts.ruling_day(appeal)
+    else:
+        name = "consulted_on"
+        blank = approval_bundles.DAY_OF_CONSULTATION
+        text = format_date(appeal.consulted_on) if appeal.consulted_on else blank
+        move_day(letter, words, max(appeal.consulted_on or date.min, letter.paper_day))
+    words["lead"] = words["lead"].replace(blank, text)
+    for section in words["sections"]:
+        section["text"] = section["text"].replace(blank, text)
+    if fact := words.get(redraft_merge.FACTS, {}).get(name):
+        fact[1] = text

@@ -1,0 +1,233 @@
+"""The issue of a letter, and the day that it may bear."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from disclosures.appeals import approval_bundles
+from disclosures.appeals.current_decision import is_revoked
+from disclosures.appeals.rules import FULL_GRANT_ONLY, results_after
+from disclosures.cases import prefetches
+from disclosures.cases.services.rows import WrongDay, require_day
+from disclosures.deadlines.notice_dates import ACTS, is_of_earlier_term
+from disclosures.deadlines.renewals import tells_renewal
+from disclosures.decisions.services.transfers import require_transferred
+from disclosures.letters import drafting, fact_snapshots, sending_effects
+from disclosures.letters.naming import telling
+from disclosures.letters.services.decisions import decide_with
+from disclosures.letters.services.deliveries import require_step
+from disclosures.letters.services.drafts import date_for_issue, locked_draft
+from disclosures.letters.services.encrypted_texts import decrypt_letter, seal_words, texts_of
+from disclosures.letters.services.errors import Incomplete, NothingToTell, OtherDay, Outdated
+from disclosures.letters.subjects import ABOUT
+from disclosures.letters.validation import validation_errors, why_outdated
+from disclosures.models import Appeal, Letter, LetterKind
+from disclosures.requesters.services.people import look_at_requester
+from nerima_core.common.request_cache import request_cache_scope
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.models import Mode, approval_mode
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services import issuance
+from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.files import issued_pdfs
+from nerima_core.history.errors import DomainError
+from nerima_core.history.write_context import Actor
+
+SHEET = "letter"
+
+
+@transaction.atomic
+def issue_letter(
+    letter: Letter, *, lock: int, on: date, actor: Actor, harmless: str = "", particulars: IssueDetails = NO_PARTICULARS
+) -> Letter:
+    """通知書等の発出 under the date `on`, which is today, or that on which it has already left (`set_day`).
+
+    What it tells counts as told once it is sent.
+    `harmless`: why words that a third party reads do not tell who asks; it stays in the trail. Raises NoLongerDraft,
+    StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, DomainError, NotApproved, ValidationError, and
+    what the told step raises.
+    """
+    row = locked_draft(letter, actor, "issue_letter")
+    row.check_lock(lock)
+    if why := approval_bundles.why_early(row):
+        raise DomainError(why)
+    _decide_first(row, particulars, on, actor)
+    is_sent_as_dated = particulars.sent_on == row.paper_day
+    _require_fit(row, on)
+    reason = _checked(row, harmless, actor)
+    _require_tellable(row, on, actor, checks_step=not is_sent_as_dated)
+    with issuance.issue(Letter.PAPER_KIND, row, on=on, actor=actor, particulars=particulars):
+        row.store_as(actor, action="issue_letter", reason=reason, status=PaperStatus.ISSUED, issued_on=row.paper_day)
+    issued_pdfs.keep(SHEET, row, actor=actor, key=row.case.key)
+    return row
+
+
+def require_ready(letter: Letter, on: date, actor: Actor) -> None:
+    """Raise as `issue_letter` would on the day that the letter bears, which may be yet to come."""
+    row, day = locked_draft(letter, actor, "issue_letter"), max(on, letter.paper_day)
+    if row.follows_ruling and approval_bundles.is_ahead(row) and approval_bundles.bundle_of(row) == [row]:
+        raise DomainError(approval_bundles.why_early(row))
+    _require_fit(row, day)
+    _require_tellable(row, day, actor, checks_step=True)
+    if row.kind in ACTS:
+        sending_effects.require_timely(row, decrypt_letter(row), day)
+
+
+def set_day(letter: Letter, day: date) -> None:
+    """For `issuance.issue`: date an approved draft, unsaved. Raises DomainError where its text does not fit `day`."""
+    words, drafted_on = decrypt_letter(letter), letter.paper_day
+    letter.paper_day = day
+    try:
+        _check_day(letter)
+    except OtherDay, ValidationError:  # the request has it as told on the draft's day
+        fact_snapshots.keep_periods(words, drafted_on)
+    letter.paper_day = drafted_on
+    date_for_issue(letter, words, day)
+    drafting.layout_of(letter)
+    if letter.kind in ACTS:  # their days are mended in the request, not in the editor
+        sending_effects.require_timely(letter, words, day)
+    if unfit := [one.label for one in validation_errors(letter, words) or fact_snapshots.changes_of(letter, words)]:
+        raise DomainError(
+            f"{format_date(day)}付けでは、「{'」「'.join(dict.fromkeys(unfit))}」の記載が合わなくなります。"
+            "書類の日付とその項目を編集して、改めて決裁を受けてください。"
+        )
+    seal_words(letter, words)
+    vars(letter)["opened_words"] = words  # the PDF is printed from these
+
+
+def why_wrong_day(letter: Letter, on: date) -> str:
+    """What `issue_letter` would refuse about the day of a draft, as a sentence; else empty."""
+    try:
+        require_day(letter.case, "書類の日付", letter.paper_day, on)
+        _check_day(letter)
+    except (WrongDay, OtherDay) as refusal:
+        return str(refusal)
+    except ValidationError as refusal:
+        return "".join(refusal.messages)
+    except NothingToTell:  # no other day would mend it
+        pass
+    return ""
+
+
+def _decide_first(row: Letter, given: IssueDetails, on: date, actor: Actor) -> None:
+    """A decision or ruling that is a draft is of the day of its 決裁 on paper; without 決裁, of the day that was typed.
+
+    A 決裁 that is missing, or whose day cannot be, is refused by the issue itself.
+    """
+    follows_ruling = row.follows_ruling and row.appeal and row.appeal.has_draft
+    first = row.outcome if row.outcome and row.outcome.is_draft else None
+    if not (first or follows_ruling or row.tells_draft_ruling):
+        return
+    needs_approval = approval_mode() != Mode.NONE
+    day = given.approved_on if needs_approval else first.decided_on if first else row.paper_day
+    _require_fit(row, on)
+    if day and row.case.received_on <= day <= on:
+        decide_with(row, day, on, actor, follows_approval=needs_approval)
+
+
+@request_cache_scope()
+def _require_fit(row: Letter, on: date) -> None:
+    require_day(row.case, "書類の日付", row.paper_day, on)
+    words = decrypt_letter(row)
+    if why := why_outdated(row, words):
+        raise Outdated(why)
+    if missing := validation_errors(row, words):
+        raise Incomplete(missing)
+
+
+def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
+    """The reason for the trail: why what was found in a letter to a third party does not tell who asks.
+
+    Raises DomainError, ValidationError (the reason itself does).
+    """
+    if not letter.is_to_third_party:
+        return ""
+    person = look_at_requester(letter.case, purpose=f"{letter.get_kind_display()}の発出", actor=actor)
+    found = telling(texts_of(decrypt_letter(letter)), person)
+    if found and not harmless.strip():
+        places = "、".join(dict.fromkeys(one.place for one in found))
+        raise DomainError(
+            f"第三者への通知に、請求者の氏名または住所と同じ語句があります：{places}。"
+            "編集して削除するか、請求者を示す語句でないことを確認してください。"
+        )
+    if telling([("理由", harmless)], person):
+        raise ValidationError({"harmless": "履歴に残るため、請求者の氏名や住所と同じ語句は、理由に入力できません。"})
+    return harmless if found else ""
+
+
+def _check_day(letter: Letter) -> None:
+    """The day of a letter fits what it tells of. Raises NothingToTell, OtherDay, ValidationError."""
+    if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
+        raise NothingToTell
+    require_transferred(letter)
+    is_correction = sending_effects.replaced_by(letter) is not None  # it bears its own day
+    if letter.kind == LetterKind.TRANSFER:
+        _require_after_decision(letter)
+    elif letter.follows_ruling and letter.appeal:
+        _require_after_ruling(letter, letter.appeal, is_correction=is_correction)
+    elif letter.kind == LetterKind.DECISION and letter.outcome and is_revoked(letter.outcome):
+        raise ValidationError("この決定は、裁決により取り消され、または変更されています。下書きは取りやめてください。")
+    elif is_correction or (
+        tells_renewal(letter) and letter.correction and letter.paper_day >= letter.correction.asked_on
+    ):
+        return
+    elif sending_effects.shared_writers(letter):
+        _require_after_decision(letter)
+        _require_day_of_first(letter)
+        if letter.outcome and (told := letter.outcome.notified_on) and letter.paper_day > told:
+            raise OtherDay(told)
+    elif letter.kind != LetterKind.OWN and (day := sending_effects.registered_day(letter)) not in (
+        None,
+        letter.paper_day,
+    ):
+        raise OtherDay(day)
+    elif is_of_earlier_term(letter.case, letter) and (entered := letter.case.term_entered_on):
+        raise ValidationError(f"書類の日付が、延長または期限の特例を登録した日（{format_date(entered)}）より前です。")
+
+
+def _require_tellable(letter: Letter, on: date, actor: Actor, *, checks_step: bool) -> None:
+    """`checks_step`: refuse also what the page of the told step would refuse about the letter's own day."""
+    _check_day(letter)
+    if is_of_earlier_term(letter.case, letter):
+        raise NothingToTell
+    if letter.tells_draft_ruling or (letter.outcome and letter.outcome.is_draft):  # told only after its 決裁
+        return
+    if approval_bundles.why_early(letter):
+        return
+    if (
+        checks_step
+        and letter.kind not in ACTS
+        and sending_effects.sets_day(letter)
+        and not sending_effects.registered_day(letter)
+    ):
+        require_step(letter, letter.paper_day, on, actor)
+
+
+def _require_day_of_first(letter: Letter) -> None:
+    """The periods of an appeal and of a 申出 run from a notice, so its writer repeats it under no other day."""
+    about = {"outcome": letter.outcome, "appeal": letter.appeal, "organ": letter.organ}
+    same = prefetches.issued(letter.case, letter.kind, **about)
+    if same and same[-1].paper_day != letter.paper_day:
+        told = format_date(same[-1].paper_day)
+        raise ValidationError(f"この決定は、{told}付けで発出済みです。再度発出するときは、同じ日付にしてください。")
+
+
+def _require_after_ruling(letter: Letter, appeal: Appeal, *, is_correction: bool) -> None:
+    if letter.layout_code not in map(drafting.decision_code, results_after(appeal)):
+        why = "" if appeal.reported_on else FULL_GRANT_ONLY
+        raise ValidationError(f"この通知書は、裁決に基づく決定と異なります。{why}下書きは取りやめてください。")
+    if appeal.ruled_on and letter.paper_day < appeal.ruled_on:
+        raise ValidationError(f"書類の日付が、裁決した日（{format_date(appeal.ruled_on)}）より前です。")
+    if appeal.new_decided_on and letter.paper_day < appeal.new_decided_on:
+        raise ValidationError(f"書類の日付が、決定した日（{format_date(appeal.new_decided_on)}）より前です。")
+    if is_correction:
+        return
+    if appeal.new_notified_on not in (None, letter.paper_day):
+        raise OtherDay(appeal.new_notified_on)
+    _require_day_of_first(letter)
+
+
+def _require_after_decision(letter: Letter) -> None:
+    if letter.outcome and letter.paper_day < letter.outcome.decided_on:
+        raise ValidationError(f"書類の日付が、決定した日（{format_date(letter.outcome.decided_on)}）より前です。")

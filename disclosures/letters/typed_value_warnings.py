@@ -1,0 +1,43 @@
+"""Amounts and days that were typed into the sections that print a letter's values. They only give a warning."""
+
+import re
+import unicodedata
+from datetime import date
+
+from disclosures.letters import values
+from disclosures.letters.date_extraction import days_in
+from disclosures.letters.named_blanks import NAMED, BlankKind
+from nerima_core.common.wareki import format_date
+
+ADDED = "added_figures"
+_AMOUNT = re.compile(r"(?<![\d,])(\d[\d,]{0,12})\s*円")
+
+
+def figures_in(words: values.Words, paper_day: date) -> set[str]:
+    """Return each in one spelling, however it was typed."""
+    keys = {NAMED[name].section for name in words.get(values.VALUES, {})}
+    keys |= {line.part for line in values.lines_of(words)}
+    text = "\n".join(section["text"] for section in words["sections"] if section["key"] in keys)
+    amounts = _AMOUNT.findall(unicodedata.normalize("NFKC", text))
+    found = {f"{int(amount.replace(',', '')):,}円" for amount in amounts}
+    return found | {format_date(day) for day in days_in(text, paper_day)}
+
+
+def note_added(words: values.Words, before: set[str], paper_day: date) -> None:
+    """Remember the figures that an edit has brought, beside those of earlier edits."""
+    added = figures_in(words, paper_day) - before - _stored(words)
+    if added:
+        words[ADDED] = sorted(added.union(words.get(ADDED, [])))
+
+
+def unstored_figures(words: values.Words, paper_day: date) -> list[str]:
+    """Return the added ones that the text still has, and that are none of the letter's values."""
+    if ADDED not in words:
+        return []
+    return sorted(figures_in(words, paper_day).intersection(words[ADDED]) - _stored(words))
+
+
+def _stored(words: values.Words) -> set[str]:
+    units = {BlankKind.DAY: "", BlankKind.YEN: "円"}
+    names = [name for name, blank in NAMED.items() if blank.kind in units]
+    return {values.spelled_in(words, name) + units[NAMED[name].kind] for name in names}

@@ -1,0 +1,257 @@
+"""How far the copy of one document is. Only `findings` decrypts marks and pages, and no query is made per page."""
+
+import json
+from collections import Counter
+from collections.abc import Iterator
+from functools import cached_property
+from typing import NamedTuple
+
+from django.db.models import Count
+from django.urls import reverse
+from django.utils import timezone
+
+from disclosures.appeals.current_decision import decision_in_force
+from disclosures.models import Copy, CopyPolicy, CopyState, Document, LetterKind, MarkState, Reading
+from disclosures.models.redaction import HANDED
+from disclosures.redaction.comparison import Finding, findings_of
+from disclosures.redaction.marks import keyed, marks_of, pages_of
+from disclosures.redaction.withheld_parts import Basis, basis_of
+from nerima_core.common import municipality
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.history.write_context import Actor
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
+from nerima_core.web.blockers import Blocker
+
+READ, BURN = "read-originals", "burn-copy"  # kinds of jobs
+
+
+class Leaf(NamedTuple):
+    """A page in its document. `place` counts all pages; `number` is that in the copy, None for one that is left out."""
+
+    pk: int
+    place: int
+    number: int | None
+    is_checked: bool
+    reading: str
+    lock: int
+    turn: int
+
+    @property
+    def label(self) -> str:
+        """Editor, letter and copy count pages alike."""
+        return f"{self.number}ページ" if self.number else f"対象外（原本の{self.place}枚目）"
+
+    @property
+    def is_unread(self) -> bool:
+        """Whether nothing can be suggested or searched on it."""
+        return self.reading in (Reading.WAITING, Reading.UNREAD)
+
+
+class Draft:
+    """One document with its pages, marks and decision as they stand."""
+
+    def __init__(self, document: Document) -> None:
+        self.document, self.case = document, document.case
+
+    @cached_property
+    def basis(self) -> Basis:
+        """The withheld parts in force."""
+        return basis_of(self.document)
+
+    @cached_property
+    def leaves(self) -> list[Leaf]:
+        """All pages."""
+        ruling = self.basis.appeal.pk if self.basis.appeal else None
+        found, number = [], 0
+        columns = ("pk", "is_excluded", "is_checked", "checked_after", "reading", "lock", "turn")
+        for place, row in enumerate(pages_of(self.document).values_list(*columns), 1):
+            pk, is_excluded, is_checked, after, reading, lock, turn = row
+            number += not is_excluded
+            is_checked = is_checked and after == ruling
+            found.append(Leaf(pk, place, None if is_excluded else number, is_checked, reading, lock, turn))
+        return found
+
+    @cached_property
+    def included(self) -> dict[int, Leaf]:
+        """The pages of the copy, by their keys."""
+        return {leaf.pk: leaf for leaf in self.leaves if leaf.number}
+
+    @cached_property
+    def _tallies(self) -> list[tuple[Leaf, str, int, int]]:
+        rows = marks_of(self.document).order_by().values_list("page", "state", "part_key").annotate(Count("pk"))
+        found = [(self.included[page], state, key, count) for page, state, key, count in rows if page in self.included]
+        return sorted(found, key=lambda row: row[0].place)
+
+    def tally(self, state: MarkState) -> Counter[Leaf]:
+        """How many marks in that state each page has."""
+        found: Counter[Leaf] = Counter()
+        for leaf, _, _, count in (row for row in self._tallies if row[1] == state):
+            found[leaf] += count
+        return found
+
+    @cached_property
+    def marked(self) -> dict[int, Counter[Leaf]]:
+        """By the key of a part, how many marks of it each page has."""
+        found: dict[int, Counter[Leaf]] = {}
+        for leaf, state, key, count in self._tallies:
+            if state == MarkState.ACCEPTED:
+                found.setdefault(key, Counter())[leaf] = count
+        return found
+
+    @cached_property
+    def orphans(self) -> dict[int, Counter[Leaf]]:
+        """The same of the marks whose part was changed or dropped."""
+        keys = {part.key for part in self.basis.parts}
+        return {key: leaves for key, leaves in self.marked.items() if key not in keys}
+
+    @cached_property
+    def unfinished(self) -> list[Blocker]:
+        """What the clerk has not looked at or decided."""
+        left = {
+            "未確認の{}ページ": Counter(leaf for leaf in self.included.values() if not leaf.is_checked),
+            "未処理の候補{}か所": self.tally(MarkState.SUGGESTED),
+            "不開示部分が変わった墨塗り{}か所": sum(self.orphans.values(), Counter()),
+        }
+        return [
+            Blocker(words.format(leaves.total()), f"?page={min(leaf.place for leaf in leaves)}")
+            for words, leaves in left.items()
+            if leaves
+        ]
+
+    @cached_property
+    def obstacles(self) -> list[Blocker]:
+        """All that stands between the pages and a copy; `basis.obstacle` comes on top."""
+        if not self.included:
+            return [Blocker("写しにするページの添付")]
+        bare = [str(part.number) for part in self.basis.parts if part.key not in self.marked]
+        found = [Blocker(f"墨塗りのない不開示部分{'、'.join(bare)}")] if bare else []
+        return [*self.unfinished, *found, *self._against_letter()]
+
+    @cached_property
+    def named_pages(self) -> list[list[int]]:
+        """What a letter says of the marks: [document, part, page, its number]."""
+        rows = (
+            [self.document.pk, key, leaf.pk, leaf.number or 0] for key, some in self.marked.items() for leaf in some
+        )
+        return sorted(rows)
+
+    @cached_property
+    def told_pages(self) -> list[list[int]]:
+        """The same as the issued notice of the decision in force has it; empty where that names no pages."""
+        if self.document.outcome_id is None:
+            return []
+        letters = self.case.letters.filter(kind=LetterKind.DECISION, status=PaperStatus.ISSUED)
+        for letter in letters.filter(outcome=self.document.outcome_id, appeal=self.basis.appeal).order_by("-pk"):
+            rows = json.loads(letter.opened("words")).get("marks", [])
+            if own := [row for row in rows if row[0] == self.document.pk]:
+                return own
+        return []
+
+    def _against_letter(self) -> Iterator[Blocker]:
+        numbers = {part.key: part.number for part in self.basis.parts}
+        for _, key, page, _ in self.told_pages:
+            if key in numbers and (leaf := self.included.get(page)) and leaf not in self.marked.get(key, ()):
+                yield Blocker(f"通知書に記載した{leaf.label}の不開示部分{numbers[key]}の墨塗り", f"?page={leaf.place}")
+                return
+
+    @cached_property
+    def fingerprint(self) -> int:
+        """Changes with every edit of a page or a mark, an undo too, and with the decision in force."""
+        parts = [(part.key, part.reason) for part in self.basis.parts]
+        pages = [(leaf.pk, leaf.lock) for leaf in self.leaves]
+        return keyed(self.case.key, "copy", self.basis.appeal and self.basis.appeal.pk, parts, pages)
+
+    @cached_property
+    def latest(self) -> Copy | None:
+        """The last version, void or not."""
+        found: Copy | None = self.document.copies.select_related("file", "maker", "checker").last()
+        if found is not None:
+            found.case, found.document = self.case, self.document
+        return found
+
+    @property
+    def copy(self) -> Copy | None:
+        """The last version, unless anything has changed since it was made."""
+        is_current = self.latest and self.latest.fingerprint == self.fingerprint and not self.basis.obstacle
+        return self.latest if is_current else None
+
+    @property
+    def pending(self) -> Copy | None:
+        """The same, unless it was returned."""
+        return self.copy if self.copy and self.copy.state != CopyState.RETURNED else None
+
+    @cached_property
+    def findings(self) -> list[Finding]:
+        """The comparison of that copy with its original, for the marks that the whole request has now."""
+        return findings_of(self.pending) if self.pending else []
+
+    @property
+    def open_findings(self) -> str:
+        """A sentence while any of them has no reason; else empty."""
+        left = [one for one in self.findings if not one.reason]
+        about = f"原本との照合で、{left[0].number}ページなど{len(left)}か所に指摘があります。" if left else ""
+        return about and f"{about}「写しの確認」の画面で、墨塗りを修正するか、理由を入力して確認済にしてください。"
+
+    @property
+    def is_begun(self) -> bool:
+        """Return whether somebody has done more than attach its original."""
+        return self.latest is not None or self.document.edits.exists()
+
+    @property
+    def handed(self) -> list[Copy]:
+        """The versions that left the office."""
+        return list(self.document.copies.filter(HANDED).distinct().select_related("execution"))
+
+    @property
+    def state(self) -> tuple[str, str]:
+        """The code of its look, and its words."""
+        if self.copy is None:
+            return ("draft", "作成中") if self.leaves else ("draft", "原本なし")
+        looks = {CopyState.WAITING: "submitted", CopyState.APPROVED: "decided", CopyState.RETURNED: "returned"}
+        return looks[CopyState(self.copy.state)], self.copy.get_state_display()
+
+    @property
+    def return_reason(self) -> str:
+        """Why the last version was returned."""
+        return self.latest.opened("return_reason") if self.latest else ""
+
+    @property
+    def url(self) -> str:
+        """The page on which the work goes on."""
+        page = "view_copy" if self.pending else "edit_redaction" if self.leaves else "view_document"
+        return reverse(page, args=[self.document.pk])
+
+    def job(self, kind: str) -> Job | None:
+        """Its last job of that kind, with the progress of this moment."""
+        found = Job.objects.filter(kind=kind, arguments__document=self.document.pk).first()
+        return found and jobs.brought_up_to_date(found)
+
+    def is_own_work(self, actor: Actor) -> bool:
+        """Whether `actor` handed the copy in, or is the only one who worked on it."""
+        editors = set(self.document.edits.filter(is_undone=False).order_by().values_list("user", flat=True).distinct())
+        return (self.latest is not None and self.latest.maker_id == actor.pk) or editors == {actor.pk}
+
+    def may_approve(self, actor: Actor) -> bool:
+        """Whether the copy waits for this person, given that the permission table admits them."""
+        if self.copy is None or self.copy.state != CopyState.WAITING:
+            return False
+        if municipality.current().has_one_officer:
+            return True
+        policy = CopyPolicy.objects.as_of(timezone.localdate()).last()
+        return bool(policy and policy.is_check_waived) or not self.is_own_work(actor)
+
+    def why_not_deliverable(self) -> str:
+        """A sentence where the copy may not leave the office; else empty."""
+        if self.basis.obstacle:
+            return self.basis.obstacle
+        if self.copy is None and self.latest is not None:
+            return "写しの作成後に、墨塗りまたは決定が変更されました。改めて写しを作成してください。"
+        if self.copy is None or self.copy.state != CopyState.APPROVED:
+            return "承認済みの写しがありません。"
+        if (outcome := self.document.outcome) is None:
+            return "写しは、この文書を開示する決定の後にダウンロードできます。"
+        outcome.case = self.case
+        if self.case.lapsed_on or not decision_in_force(outcome).discloses:
+            return "現在の決定では開示を実施できないため、写しは交付できません。"
+        return f"{self.obstacles[0].words}が残っています。" if self.obstacles else self.open_findings

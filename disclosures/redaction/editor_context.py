@@ -1,0 +1,317 @@
+"""What the editor and the checker's page show, as plain values. The editor decrypts only the marks near its page."""
+
+from collections.abc import Sequence
+from functools import cached_property
+from math import ceil
+from typing import Any, NamedTuple
+
+from django.db.models import F
+from django.urls import reverse
+
+from disclosures.models import Copy, Mark, MarkState, OriginalPage
+from disclosures.redaction.comparison import INK, LEAKS, Finding
+from disclosures.redaction.copy_status import Draft, Leaf
+from disclosures.redaction.marks import MM, Content, content_of, marks_in, marks_of, size_of
+from disclosures.redaction.page_references import page_list
+from disclosures.redaction.withheld_parts import WithheldPart, former_wordings
+from nerima_core.files.redaction_engine.geometry import Box, Size, bounding_box, turned
+from nerima_core.files.redaction_engine.suggestions import DOUBTS
+
+_THUMBS = 12
+_MOST_HITS = 10  # on other pages; the search shows all of a document
+_MOST_DETAILS = 40  # pages, whose whole pictures are loaded
+
+
+class DisplayedMark(NamedTuple):
+    """A mark. `boxes` lie on the turned page; `part` is None unless it is black under a part in force."""
+
+    pk: int
+    state: str
+    leaf: Leaf
+    content: Content
+    boxes: Sequence[Box]
+    part: WithheldPart | None
+    words_key: int | None
+
+    @property
+    def position(self) -> dict[str, str]:
+        """Of its first box, as the form takes it."""
+        box = self.boxes[0]
+        lengths = {"left": box.left, "top": box.top, "width": box.width, "height": box.height}
+        return {name: f"{max(length, 0) / MM:.1f}" for name, length in lengths.items()}
+
+    @property
+    def place(self) -> str:
+        """The same in words."""
+        return "左から{left}mm・上から{top}mm、{width}×{height}mm".format(**self.position)
+
+    @property
+    def label(self) -> str:
+        """Its words, where it has any."""
+        return self.content.text or self.content.kind or "枠"
+
+
+class Group(NamedTuple):
+    """The suggestions of the same words on the page, and the keys of those on the request's other pages."""
+
+    marks: list[DisplayedMark]
+    elsewhere: list[int]
+
+    @property
+    def total(self) -> int:
+        """In the whole request."""
+        return len(self.marks) + len(self.elsewhere)
+
+    @property
+    def keys(self) -> str:
+        """Of them all, as a button sends them."""
+        return ",".join(map(str, [*(one.pk for one in self.marks), *self.elsewhere]))
+
+    @property
+    def is_doubtful(self) -> bool:
+        """Whether it is likely no personal data."""
+        return all(one.content.kind in DOUBTS for one in self.marks)
+
+
+class Thumb(NamedTuple):
+    """A page in outline."""
+
+    leaf: Leaf
+    size: Size
+    boxes: list[Box]
+
+
+class Screen:
+    """The editor on one page. Unless told, that is the first which is not checked, and its first suggestion."""
+
+    def __init__(self, draft: Draft, place: int | None, mark: int | None = None, part: int | None = None) -> None:
+        self.draft, self._mark, self._parts = draft, mark, {one.key: one for one in draft.basis.parts}
+        leaves = draft.leaves
+        first = next((leaf for leaf in draft.included.values() if not leaf.is_checked), leaves[0])
+        self.leaf = leaves[min(max(place, 1), len(leaves)) - 1] if place is not None else first
+        self.part = self._parts.get(part or 0) or next(iter(self._parts.values()), None)
+        self._start = (self.leaf.place - 1) // _THUMBS * _THUMBS
+        self._near = {leaf.pk: leaf for leaf in leaves[self._start : self._start + _THUMBS]}
+        self._pages = OriginalPage.objects.in_bulk(self._near)
+        self.page = self._pages[self.leaf.pk]
+        self.page.case = draft.case
+        self.size = size_of(self.page).turned(self.leaf.turn)
+
+    @cached_property
+    def _near_marks(self) -> list[DisplayedMark]:
+        rows = marks_of(self.draft.document).filter(page__in=self._near)
+        found = []
+        for mark in rows.filter(page=self.leaf.pk) | rows.filter(state=MarkState.ACCEPTED):
+            leaf, content = self._near[mark.page_id], content_of(mark, self.draft.case.key)
+            boxes = [turned(box, size_of(self._pages[leaf.pk]), leaf.turn) for box in content.boxes]
+            part = self._parts.get(mark.part_key or 0)
+            found.append(DisplayedMark(mark.pk, mark.state, leaf, content, boxes, part, mark.words_key))
+        return found
+
+    @cached_property
+    def marks(self) -> list[DisplayedMark]:
+        """Those of the page, from its top."""
+        own = [one for one in self._near_marks if one.leaf == self.leaf]
+        return sorted(own, key=lambda one: (round(one.boxes[0].top / 4), one.boxes[0].left))
+
+    @property
+    def decided(self) -> list[DisplayedMark]:
+        """Black ones, then rejected ones."""
+        return sorted((one for one in self.marks if one.state != MarkState.SUGGESTED), key=lambda one: one.state)
+
+    @cached_property
+    def groups(self) -> list[Group]:
+        """What waits for a decision on the page."""
+        by_words: dict[int, list[DisplayedMark]] = {}
+        for one in self.marks:
+            if one.state == MarkState.SUGGESTED:
+                by_words.setdefault(one.words_key or -one.pk, []).append(one)
+        groups = {key: Group(marks, []) for key, marks in by_words.items()}
+        same = marks_in(self.draft.case).filter(state=MarkState.SUGGESTED, words_key__in=groups)
+        for pk, key in same.exclude(page=self.leaf.pk).order_by("page", "pk").values_list("pk", "words_key"):
+            groups[key or 0].elsewhere.append(pk)
+        return sorted(groups.values(), key=lambda one: one.is_doubtful)
+
+    @property
+    def doubtful(self) -> list[Group]:
+        """The groups that are folded away."""
+        return [one for one in self.groups if one.is_doubtful]
+
+    @property
+    def doubtful_keys(self) -> str:
+        """Of all their places, as a button sends them."""
+        return ",".join(one.keys for one in self.doubtful)
+
+    @cached_property
+    def selected(self) -> DisplayedMark | None:
+        """The mark that the keys act on."""
+        first = next((group.marks[0] for group in self.groups if not group.is_doubtful), None)
+        return next((one for one in self.marks if one.pk == self._mark), first)
+
+    @cached_property
+    def group(self) -> Group | None:
+        """That of the selected suggestion."""
+        return next((group for group in self.groups if self.selected in group.marks), None)
+
+    @cached_property
+    def hits(self) -> list[tuple[int, str, Content]]:
+        """The selected suggestion's words with their page or document, this page first."""
+        if self.group is None:
+            return []
+        found = [(one.pk, one.leaf.label, one.content) for one in self.group.marks]
+        same = Mark.objects.filter(pk__in=self.group.elsewhere[:_MOST_HITS]).order_by("page", "pk")
+        for mark in same.annotate(position=F("page__original__document__position")):
+            leaf, content = self.draft.included.get(mark.page_id), content_of(mark, self.draft.case.key)
+            found.append((mark.pk, leaf.label if leaf else f"文書{mark.position + 1}", content))
+        return found
+
+    @property
+    def further_hits(self) -> list[int]:
+        """The keys of its places that are not listed."""
+        return self.group.elsewhere[_MOST_HITS:] if self.group else []
+
+    @property
+    def thumbs(self) -> list[Thumb]:
+        """The dozen pages around this one."""
+        black = [one for one in self._near_marks if one.state == MarkState.ACCEPTED]
+        return [
+            Thumb(
+                leaf,
+                size_of(self._pages[pk]).turned(leaf.turn),
+                [box for one in black if one.leaf == leaf for box in one.boxes],
+            )
+            for pk, leaf in self._near.items()
+        ]
+
+    @cached_property
+    def blocks(self) -> list[Leaf]:
+        """The first page of each dozen, where there are several."""
+        return self.draft.leaves[::_THUMBS] if len(self.draft.leaves) > _THUMBS else []
+
+    @cached_property
+    def parts(self) -> list[tuple[WithheldPart, str]]:
+        """Each with its pages."""
+        marked = self.draft.marked
+        return [(one, page_list(leaf.number or 0 for leaf in marked.get(key, ()))) for key, one in self._parts.items()]
+
+    @property
+    def orphans(self) -> list[tuple[int, str, int, str]]:
+        """The key, former wording, count and pages of each part that has left marks behind."""
+        wordings = former_wordings(self.draft.document) if self.draft.orphans else {}
+        return [
+            (key, wordings.get(key, ""), leaves.total(), page_list(leaf.number or 0 for leaf in leaves))
+            for key, leaves in self.draft.orphans.items()
+        ]
+
+    @cached_property
+    def counts(self) -> dict[str, Any]:
+        """Of the whole document."""
+        included = self.draft.included.values()
+        unread = [leaf for leaf in included if leaf.is_unread]
+        return {
+            "pages": len(included),
+            "checked": sum(leaf.is_checked for leaf in included),
+            "suggested": self.draft.tally(MarkState.SUGGESTED).total(),
+            "rejected": self.draft.tally(MarkState.REJECTED).total(),
+            "unread": page_list(leaf.number or 0 for leaf in unread),
+            "first_unread": unread[0].place if unread else None,
+        }
+
+    @property
+    def reading_note(self) -> str:
+        """Why this page could not be read."""
+        return self.page.opened("reading_note")
+
+    @property
+    def pixels(self) -> tuple[int, int]:
+        """The picture's proportions, so that nothing moves when it arrives."""
+        return ceil(self.size.width), ceil(self.size.height)
+
+    @property
+    def next_turn(self) -> int:
+        """A quarter turn to the right."""
+        return (self.leaf.turn + 90) % 360
+
+
+class Proof(NamedTuple):
+    """A page of the copy, with what its checker should look at first."""
+
+    leaf: Leaf
+    has_findings: bool
+
+    @property
+    def is_doubtful(self) -> bool:
+        """Whether it comes before the others."""
+        return self.has_findings or self.leaf.is_unread
+
+
+def proofs_of(draft: Draft) -> list[Proof]:
+    """All pages of the current copy, the doubtful ones first."""
+    flagged = {one.page for one in draft.findings}
+    proofs = (Proof(leaf, pk in flagged) for pk, leaf in draft.included.items())
+    return sorted(proofs, key=lambda one: not one.is_doubtful)
+
+
+class Detail(NamedTuple):
+    """A place in pictures of its page, each with a name and a URL. `boxes` lie on the turned page."""
+
+    size: Size
+    boxes: list[Box]
+    pictures: list[tuple[str, str]]
+
+    @property
+    def view_box(self) -> str:
+        """The part of the page around the boxes, as an SVG's `viewBox`."""
+        box = bounding_box(self.boxes)
+        (x, y), width = box.middle, max(box.width + 20, 3 * (box.height + 20), 180)
+        return f"{x - width / 2:.1f} {y - width / 6:.1f} {width:.1f} {width / 3:.1f}"
+
+
+def details_of(draft: Draft, places: Sequence[tuple[int, Content]], copy: Copy | None = None) -> list[Detail | None]:
+    """For each place, given with the key of its page: the original, and the copy. None beyond the first pages."""
+    pages = OriginalPage.objects.in_bulk(list(dict.fromkeys(page for page, _ in places))[:_MOST_DETAILS])
+
+    def detail(page: OriginalPage, content: Content) -> Detail:
+        leaf, size, pk = draft.included[page.pk], size_of(page), draft.document.pk
+        pictures = [("原本", reverse("original_picture", args=[pk, leaf.pk], query={"turn": leaf.turn}))]
+        if copy:
+            pictures.append(("写し", reverse("copy_picture", args=[pk, leaf.number], query={"version": copy.version})))
+        return Detail(
+            size.turned(leaf.turn), [turned(box.grown(1), size, leaf.turn) for box in content.boxes], pictures
+        )
+
+    return [detail(pages[page], content) if page in pages else None for page, content in places]
+
+
+def dismissed_of(draft: Draft) -> list[tuple[Leaf, Content, Detail | None]]:
+    """The suggestions and marks that were rejected, page by page; one without words has a picture."""
+    rows = marks_of(draft.document).filter(state=MarkState.REJECTED)
+    found = [(draft.included[mark.page_id], content_of(mark, draft.case.key)) for mark in rows]
+    found.sort(key=lambda one: one[0].place)
+    details = iter(details_of(draft, [(leaf.pk, content) for leaf, content in found if not content.text]))
+    return [(leaf, content, None if content.text else next(details)) for leaf, content in found]
+
+
+class ShownFinding(NamedTuple):
+    """`same`: at the first of several open findings of one word, or of unread ink, all their codes."""
+
+    finding: Finding
+    leaf: Leaf
+    detail: Detail | None
+    same: list[str]
+
+
+def findings_shown(draft: Draft, copy: Copy) -> list[ShownFinding]:
+    """The open ones first. Unread ink is settled together only as far as it has pictures."""
+    findings = sorted(draft.findings, key=lambda one: bool(one.reason))
+    details = details_of(draft, [(one.page, one.content) for one in findings], copy)
+    same: dict[str, list[str]] = {}
+    for one, detail in zip(findings, details, strict=True):
+        if not one.reason and (one.kind in LEAKS or (one.kind == INK and detail)):
+            same.setdefault(one.content.text, []).append(one.code)
+    shown = []
+    for one, detail in zip(findings, details, strict=True):
+        codes = same.get(one.content.text, [])
+        is_first = len(codes) > 1 and codes[0] == one.code
+        shown.append(ShownFinding(one, draft.included[one.page], detail, codes if is_first else []))
+    return shown

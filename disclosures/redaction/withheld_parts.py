@@ -1,0 +1,100 @@
+"""What the decision in force withholds of one document.
+
+A mark names its part by the digest of the part's wording and ground, not by a row. So it follows an unchanged part
+through a retyped list and through a ruling, and must be decided again wherever the part has changed.
+"""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from disclosures.appeals import current_decision
+from disclosures.appeals.rules import overturns
+from disclosures.cases import prefetches
+from disclosures.decisions.outcomes import SHOWING
+from disclosures.kinds import RequestKind
+from disclosures.models import Appeal, Document, Ground, OutcomeKind
+from disclosures.redaction.marks import keyed
+
+NOT_DISCLOSED = "この文書は開示しないため、写しは作成できません。"
+_NO_NEW_DECISION = "裁決に基づく決定と、その開示しない部分を入力すると、新しい版の写しを作成できます。"
+
+
+class WithheldPart(NamedTuple):
+    """不開示部分; `row` is its `Withholding`, and None for a part of the decision after a ruling."""
+
+    key: int
+    number: int
+    text: str
+    ground: Ground | None
+    reason: str
+    row: int | None = None
+
+
+class Basis(NamedTuple):
+    """`appeal`: the last ruling that changed the decision. `obstacle`: why no copy can be made, as a sentence."""
+
+    parts: list[WithheldPart]
+    appeal: Appeal | None = None
+    obstacle: str = ""
+
+
+def part_key(document: Document, text: str, ground: Ground | None) -> int:
+    """What marks know a part by."""
+    return keyed(document.case.key, "part", document.pk, text, ground and ground.pk)
+
+
+def basis_of(document: Document) -> Basis:
+    """Before the decision, the parts as they are typed."""
+    if document.case.kind != RequestKind.DISCLOSURE:
+        return Basis([], obstacle=NOT_DISCLOSED)
+    appeal = _last_ruling(document)
+    if appeal is None:
+        is_shown = document.outcome is None or document.outcome.kind in SHOWING
+        return Basis(typed_parts(document), obstacle="" if is_shown else NOT_DISCLOSED)
+    kind = appeal.new_kind or current_decision.new_kind_of(appeal)  # a draft's letter names the pages of its marks
+    if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone names no parts
+        return Basis(_of(document, current_decision.parts_before(appeal)), appeal, _NO_NEW_DECISION)
+    return Basis(_of(document, current_decision.parts_after(appeal)), appeal, "" if kind in SHOWING else NOT_DISCLOSED)
+
+
+def same_parts(document: Document, others: Iterable[Document]) -> dict[int, int]:
+    """The keys of the document's parts, by the keys that the same wording and ground have in `others`."""
+    parts = basis_of(document).parts
+    return {part_key(other, one.text, one.ground): one.key for other in others for one in parts}
+
+
+def typed_parts(document: Document) -> list[WithheldPart]:
+    """Those of the first decision."""
+    found = []
+    for number, row in enumerate(prefetches.of(document, "withholdings"), 1):
+        text = row.opened("part")
+        found.append(
+            WithheldPart(part_key(document, text, row.ground), number, text, row.ground, row.opened("reason"), row.pk)
+        )
+    return found
+
+
+def former_wordings(document: Document) -> dict[int, str]:
+    """By key, every wording that a part of the document ever had."""
+    case = document.case
+    rows = [*case.withholdings.model.history.filter(document=document.pk)]
+    rows += case.new_withholdings.filter(document=document)
+    texts = [(case.key.decrypt(row.part), row.ground) for row in rows]
+    return {part_key(document, text, ground): text for text, ground in texts}
+
+
+def _of(document: Document, parts: list[current_decision.DecryptedPart]) -> list[WithheldPart]:
+    own = [one for one in parts if one.document == document]
+    return [
+        WithheldPart(part_key(document, one.part, one.ground), number, one.part, one.ground, one.reason)
+        for number, one in enumerate(own, 1)
+    ]
+
+
+def _last_ruling(document: Document) -> Appeal | None:
+    """Each 実施機関 of a shared decision has rulings of its own."""
+    if document.outcome_id is None:
+        return None
+    rows = [one for one in prefetches.standing(document.case, "appeals") if one.outcome_id == document.outcome_id]
+    rulings = [one for one in rows if overturns(one) and document in current_decision.documents_of(one)]
+    return max(rulings, key=lambda one: (one.ruled_on, one.pk), default=None)

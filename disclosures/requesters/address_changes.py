@@ -1,0 +1,31 @@
+"""What is posted after a letter, such as the copies, goes to where its addressee lives now."""
+
+from disclosures.letters import drafting, redraft_merge
+from disclosures.letters.drafting import Words
+from disclosures.letters.services.encrypted_texts import decrypt_letter
+from disclosures.models import Letter
+from disclosures.requesters.services.people import person_of
+
+_PARTS = {"name": "to_name", "postcode": "to_postcode", "address": "to_address"}
+
+
+def present_addressee(letter: Letter, words: Words) -> Words:
+    """Return what replaces the addressee of a letter that has left, if the addressee has changed since."""
+    if not letter.sent_on or not drafting.has_address(letter):
+        return {}
+    fresh = drafting.draft(letter, person_of(letter.case))
+    is_same_place = all(_as_drafted(words, fact) == fresh[_PARTS[fact]] for fact in ("postcode", "address"))
+    if is_same_place and _as_drafted(words, "name") in fresh["to_name"]:
+        return {}
+    return {part: fresh[part] for part in _PARTS.values()}
+
+
+def has_moved_since(letter: Letter) -> bool:
+    """Return whether the requester's address is no longer the one to which this letter was drafted."""
+    return _as_drafted(decrypt_letter(letter), "address") != person_of(letter.case)["address"]
+
+
+def _as_drafted(words: Words, fact: str) -> str:
+    """A letter of an early release has no snapshot of its facts."""
+    stored = words.get(redraft_merge.FACTS, {}).get(fact)
+    return str(stored[1] if stored else words[_PARTS[fact]])

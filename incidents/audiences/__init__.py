@@ -1,4 +1,0 @@
-"""Who is owed a further word: the Commission about the facts, and outsiders about the account.
-
-Start at `updates.py`. It finds each audience's last word in `messages.py`.
-"""

@@ -1,0 +1,236 @@
+"""The desk's page: which form an incident's next step shows, and which paper stands beside it."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from django.db.models import Exists, OuterRef, prefetch_related_objects
+from django.http import HttpResponse
+from django.urls import reverse
+from django.views.decorators.cache import cache_control
+from django.views.decorators.http import require_GET, require_POST
+
+from incidents.case_page.other_actions import BENDS
+from incidents.cases.active_rows import rows_of
+from incidents.cases.related_steps import related_links, with_related
+from incidents.cases.repeats import repeats
+from incidents.cases.steps import IncidentProgress
+from incidents.cases.views.answering import INCIDENTS
+from incidents.cases.views.case import case_context
+from incidents.external_documents.views import WritePaperView
+from incidents.models import LEAK_REPORTS, AccountVersion, IncidentDepartment, Statement, StatementKind, TimelineEvent
+from incidents.statements.checks import missing_parts
+from incidents.statements.form_items import other_organ
+from incidents.statements.paper_kind import STATEMENTS, stored_statement
+from incidents.statements.report_contacts import report_contacts
+from incidents.statements.services import compose_statement
+from incidents.statements.sheets import code_of
+from incidents.statements.view_helpers import DraftEditor
+from incidents.statements.views import CompleteStatementView
+from nerima_core.common.request_cache import remember, with_request_cache
+from nerima_core.dispatches.case_page import CHANGE, Desk
+from nerima_core.dispatches.forms import ISSUING, LEFT
+from nerima_core.dispatches.models import Approval
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services.approvals import ApprovalState, present_stage
+from nerima_core.dispatches.steps import UNDER_WAY
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.web.routes import Route
+from nerima_core.web.service_views import FormStep
+from nerima_core.web.sheets import sheet_html
+from nerima_core.web.steps import Button, PendingEvent, Step, StepLink, current_step
+
+_HELD = "決裁待ちの書類があります。先に進めると、決裁の取り直しになることがあります。"
+# The routes whose form stands in place of a link, those of a single click, and those that change a paper's facts.
+_IN_PLACE = (
+    "edit_incident", "decide_publication", "publish_incident", "record_sending", "close_incident", "reopen_incident",
+    "answer_duties", "review_knowing_day", "review_new_facts",
+)  # fmt: skip
+_ONE_CLICK = ("decide_publication", "reopen_incident")
+_CHANGING = ("draft_statement", "complete_statement", "confirm_account", "decide_publication", "publish_incident")
+_ISSUE = "issue"  # in the query: the form of issue, though the paper waits for its approval
+_unkept = cache_control(private=True, no_store=True)  # a browser's copy of a 本人通知 would outlast the 廃棄
+
+
+@require_GET
+@_unkept
+@with_request_cache
+def view_incident(request: SignedInRequest, pk: int) -> HttpResponse:
+    """事故: its steps, or the tab that `?tab=` names. `?paper=` opens that paper, with its next step."""
+    return IncidentDesk(request, pk).respond()
+
+
+@require_POST
+@_unkept
+def advance_incident(request: SignedInRequest, pk: int) -> HttpResponse:
+    """The desk's form. `?step=` names the step that the page showed, which checks its own permission."""
+    return IncidentDesk(request, pk).respond()
+
+
+class IncidentDesk(Desk[Statement]):
+    advance_route, template_name = "advance_incident", "incidents/incident.html"
+    kind, parameter = STATEMENTS, "paper"
+
+    def __init__(self, request: SignedInRequest, pk: int) -> None:
+        unread = TimelineEvent.objects.in_use().filter(incident=OuterRef("pk"), is_unread=True)
+        contacts = report_contacts().filter(incident=OuterRef("pk"))
+        incidents = with_related(INCIDENTS).annotate(has_new_facts=Exists(unread), has_report_contact=Exists(contacts))
+        incidents = incidents.annotate(has_account=Exists(AccountVersion.objects.filter(incident=OuterRef("pk"))))
+        incident = rules.find(incidents, request.user, "view_incident", pk=pk)
+        remember(rows_of, vars(incident)["shares"], IncidentDepartment, (incident.pk,))
+        self.context = case_context(request, incident)
+        super().__init__(request, self.context["incident"], self.context["may"])
+        self.progress: IncidentProgress = self.context.get("progress")  # type: ignore[assignment]  # only on the first tab
+        rows: Sequence[Any] = self.progress.statements if self.progress else []
+        self.papers = [row for row in rows if not row.is_destroyed]
+        self.may_issue = "draft_statement" in self.may
+        drafts = [row for row in self.papers if row.status == PaperStatus.DRAFT]
+        if request.method != "POST":  # a service reads its own
+            prefetch_related_objects(drafts, "sections")
+        for draft in drafts:
+            remember(stored_statement, draft, draft.pk)
+
+    def get_steps(self) -> list[Step]:
+        return [self._with_left_link(self._with_approval_wait(step)) for step in self._led_steps()]
+
+    def _with_left_link(self, step: Step) -> Step:
+        """Offer a report that was made on the Commission's site its own way, before any text is written."""
+        if not (self.may_issue and step.is_open):
+            return step
+        if step.paper and step.paper.status == PaperStatus.DRAFT:
+            kind = step.paper.kind
+            law = step.paper.law
+        elif step.button:
+            kind = step.button.fields.get("kind")
+            law = step.button.fields.get("law")
+        else:
+            return step
+        if kind not in LEAK_REPORTS:
+            return step
+        url = reverse("draft_statement", args=[self.case.pk], query={ISSUING: LEFT, "kind": kind, "law": law})
+        label = "既に報告した" if kind == StatementKind.PROMPT else "既に提出した"
+        note = step.note
+        if self.case.has_report_contact:  # or the office might report a second time
+            note += f"報告・通知先に、報告の記録があります。報告済みの場合は「{label}」から登録してください。"
+        return replace(step, note=note, links=[*step.links, StepLink(label, url)])
+
+    def _with_approval_wait(self, step: Step) -> Step:
+        paper = step.paper
+        if step.button or paper is None or paper.stage != Approval.REQUESTED:
+            return step
+        url = f"{self.paper_url(paper)}&{_ISSUE}=1"
+        events = []
+        if self.may_issue and STATEMENTS.may_go_first(paper):
+            events.append(StepLink("決裁を待たずに発出する", url))
+        if self.may_issue and other_organ(paper):
+            events.append(StepLink("実施機関で決裁された", url))
+        return replace(step, wait=PendingEvent(f"{step.title}の決裁を待っています", events=events))
+
+    def _only_waits(self, step: Step | None) -> bool:
+        """Return whether the paper that was asked for is with its approver, and no form of it was asked for."""
+        paper = self.asked
+        if paper is None or self.request.method == "POST" or self.query.keys() & {CHANGE, _ISSUE}:
+            return False
+        if not (step and step.button and step.button.url == self.issue_url(paper)):
+            return False
+        return paper.stage == Approval.REQUESTED and present_stage(paper.stage, paper.dispatch_key) == paper.stage
+
+    def _led_steps(self) -> list[Step]:
+        steps = self.progress.steps() if self.progress else []
+        led = self.with_paper(steps) if steps else None
+        waits = any(row.stage == Approval.REQUESTED for row in self.papers)
+        if led is None:
+            return list(_held(steps)) if waits else steps
+        if self._only_waits(current_step(led)):
+            return [step if step.optional else replace(step, button=None) for step in _held(led)]
+        warned = current_step(led) if waits and self.asked and self.asked.stage not in UNDER_WAY else None
+        return [replace(one, note=one.note + _HELD) if one is warned else one for one in led]
+
+    def key_of(self, button: Button) -> str:
+        """The fields of a paper's form follow from the facts, so another version of the case is another step."""
+        return f"{super().key_of(button)} {self.case.lock}"
+
+    def form_step(self, step: Step, button: Button) -> FormStep | None:
+        """None beside another paper that was asked for."""
+        name, row = Route.of(button.url).name, step.paper
+        if self.asked not in (None, row) or not rules.may(self.request.user, "accept_incident"):
+            return None
+        if name == "draft_statement" and button.post:
+            kind, law = str(button.fields["kind"]), str(button.fields["law"])
+            row = compose_statement(self.case, kind=kind, law=law, paper_day=self.progress.duties.day)
+        if row and row.status == PaperStatus.DRAFT:
+            return self._paper_step(row)
+        if button.post and name in _ONE_CLICK and self.request.method != "POST":
+            return self.step_at(
+                button.url, FormStep, template_name="web/_desk_button.html", extra_context={"button": button}
+            )
+        return self.step_at(button.url) if name in (_ONE_CLICK if button.post else _IN_PLACE) else None
+
+    def _paper_step(self, row: Statement) -> FormStep | None:
+        standing = ApprovalState.of(STATEMENTS, row) if row.pk else None
+        approval = standing.dispatch.approval if standing else ""
+        is_to_write = CHANGE in self.query or approval == Approval.RETURNED
+        if standing and standing.changes:  # a report takes them when it is saved, and any other paper is made anew
+            is_to_write = bool(row.law)
+        elif standing is None or missing_parts(row):
+            is_to_write = True
+        if not is_to_write:
+            return self.step_at(reverse("issue_statement", args=[row.incident_id, row.pk]), object=row)
+        self.query[CHANGE] = "1"
+        url = reverse("complete_statement", args=[row.incident_id, row.pk or 0])
+        return self.step_at(url, CompleteStatementView if row.law else WritePaperView, object=row, creates=not row.pk)
+
+    def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
+        now, step = current_step(steps), shown.get("view")
+        row = shown.get("statement", now and now.paper)
+        if not shown:
+            row = self.asked or row or next((one for one in self.papers if one.stage == Approval.REQUESTED), None)
+        context = self.context | {
+            "bends": list(self.bends(BENDS, self.context)),
+            "is_closing": step and step.url_name == "close_incident",
+            "is_judging": step and step.url_name == "answer_duties",
+            "statement": row,
+            "paper": row and (shown.get("fragment") or _sheet(row)),
+            "offers_change": not isinstance(step, DraftEditor) and self.may_issue,
+        }
+        if self.progress:
+            context["due_now"] = list(self._due_now(steps))
+            context["related_links"] = list(related_links(self.case, self.request.user))
+        is_writing = shown or (now and now.button and Route.of(now.button.url).name == "confirm_account")
+        if context["tab"] == "steps" and not (row or (is_writing and self.papers)):
+            context["repeats"] = repeats(self.case, self.case.shares, self.request.user)
+        return context
+
+    def _due_now(self, steps: list[Step]) -> Iterator[tuple[str, StepLink]]:
+        """List what is overdue, and what is due today or urgent and stands below the present step."""
+        today = self.progress.duties.day
+        dated = []
+        for position, step in enumerate(steps, start=1):
+            if step.is_open and step.due and (step is not current_step(steps) or step.due < today):
+                dated.append((step.due, StepLink(step.name, f"#steps-{position}")))
+        for promise in self.context["promises"]:
+            if promise.url and promise.due_on:
+                dated.append((promise.due_on, StepLink(promise.words, promise.url)))
+        for day, link in dated:
+            if day <= today:
+                yield "期限超過" if day < today else "本日中", link
+        for position, step in enumerate(steps, start=1):
+            if step.is_open and step.is_urgent and step is not current_step(steps):
+                yield "至急", StepLink(step.name, f"#steps-{position}")
+
+
+def _sheet(row: Statement) -> str:
+    return STATEMENTS.page(row, {}) if row.status == PaperStatus.DRAFT else sheet_html(code_of(row), row)
+
+
+def _held(steps: list[Step]) -> Iterator[Step]:
+    """While a paper waits for its approval, what would change its facts is not led to."""
+    for step in steps:
+        route = Route.of(step.button.url).name if step.button and step.is_open else ""
+        if route in _CHANGING:
+            yield replace(step, optional=True, note=step.note + _HELD)
+        elif route == "close_incident":
+            yield replace(step, optional=True, note="決裁待ちの書類を発出してから終了します。")
+        else:
+            yield step

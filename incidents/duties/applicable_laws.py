@@ -1,0 +1,40 @@
+"""Which laws an incident is judged under: those of the bodies that hold its data, or those it was closed under."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from incidents.duties.responsible_organs import Holder, holders_of
+from incidents.models import Incident, IncidentStatus
+from nerima_core.common.breach_rules import LAWS_OF, OUTSIDE_68, Law
+from nerima_core.common.regime import Body
+
+
+@dataclass(frozen=True)
+class Scope:
+    """`outside_68`: why 法第68条 is not among `laws`.
+
+    `is_legacy`: the incident was closed by a release that asked 法第68条 of every body, knew no report under the
+    guideline, and let 不開示情報 excuse every notice. It keeps that result until it is reopened.
+    """
+
+    laws: tuple[Law, ...]
+    outside_68: str = ""
+    is_legacy: bool = False
+
+
+def scope_of(incident: Incident, holders: Iterable[Holder], *, is_answered: bool) -> Scope:
+    """`is_answered` tells an incident that was closed here from one that was imported as closed."""
+    is_closed = incident.status == IncidentStatus.CLOSED
+    if is_closed and is_answered and not incident.closed_under:
+        return Scope(LAWS_OF[Body.ORDINARY], is_legacy=True)
+    bodies = list(dict.fromkeys(holder.body for holder in holders))
+    owed = {law for body in bodies for law in LAWS_OF[body]}
+    if is_closed and incident.closed_under:
+        owed = {Law(code) for code in incident.closed_under.split(",")}
+    outside = "" if Law.ACT in owed else "".join(OUTSIDE_68.get(body, "") for body in bodies)
+    return Scope(tuple(law for law in Law if law in owed), outside)
+
+
+def read_scope(incident: Incident, *, is_answered: bool) -> Scope:
+    """As `scope_of`, in one query."""
+    return scope_of(incident, holders_of([incident.pk])[incident.pk], is_answered=is_answered)

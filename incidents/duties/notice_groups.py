@@ -1,0 +1,180 @@
+"""本人通知の内訳: the persons of an incident in groups, counted from notices, tellings and the exemption."""
+
+import sys
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+
+from incidents.duties.coverage import Coverage, growth, in_words, unnamed
+from incidents.models import Reach
+from incidents.models.quantities import PERSONS, Total
+from nerima_core.common.breach_rules import Law
+
+EXCUSED = "excused"  # the `reach` of an exemption, whose number replaces the last one; 0 excuses nobody
+_ASSUMED = "人数が減る前の通知を含みます。対象外となった人への通知を数えていないか、確認してください。"
+_LOWERED = (
+    "人数が減った分は、通知済みから除いています。不達または通知しない本人が減った場合は、その人数を修正してください。"
+)
+_OUTNUMBERED = "不達または通知しないとして登録した人数が、本人の数を超えています。人数を確認してください。"
+
+
+@dataclass(frozen=True)
+class Groups:
+    """`told`, `returned`, `excused` and `owed` add up to `total`, which is None while no 名分 is known.
+
+    `reached`: told of anything, also if items were added since. `gap`: in words, what the entries so far leave out.
+    `is_assumed`: the count fell while some were owed, and these are taken to have left it.
+    `bound`: in words, a `total` that is only an upper bound, so that `owed` is no number of persons.
+    `is_gap_counted`: `gap` says no more than `owed` does.
+    `unaffected`: those among `told` who heard of fewer items, and whom the added ones do not concern.
+    `excused_by_number`: those among `excused` whose number was entered, with the exemption or as returned letters.
+    `is_lowered`: the count fell, and `told` alone fell with it.
+    `is_outnumbered`: it fell below the entered numbers, so the groups cannot be stated.
+    `dropped`: were notified, and are outside `total` since it fell. A further letter may go to them too.
+    """
+
+    total: int | None = None
+    told: int = 0
+    returned: int = 0
+    excused: int = 0
+    owed: int = 0
+    reached: int = 0
+    is_met: bool = False
+    gap: str = ""
+    is_assumed: bool = False
+    bound: str = ""
+    is_gap_counted: bool = False
+    unaffected: int = 0
+    excused_by_number: int = 0
+    is_lowered: bool = False
+    is_outnumbered: bool = False
+    dropped: int = 0
+
+    @property
+    def told_of_less(self) -> int:
+        """This includes the unaffected. Their notice lacks a present item, although they are owed no other."""
+        return max(self.reached - self.told, 0) + self.unaffected if self.total else 0
+
+    @property
+    def owed_again(self) -> int:
+        """These are among `owed`, and have had a notice of fewer items."""
+        return max(min(self.owed, self.reached - self.told), 0)
+
+    def notified_words(self, unit: str) -> str:
+        """Whoever has had a notice was notified, also while an addition is owed."""
+        again = f"（うち追加の内容が未通知{self.owed_again:,}{unit}）" if self.owed_again else ""
+        return f"通知済み{self.told + self.owed_again:,}{unit}{again}"
+
+    def remaining_words(self, unit: str) -> list[str]:
+        """Name the groups that are not notified and have somebody in them."""
+        numbers = {"不達": self.returned, "通知しない": self.excused, "未通知": self.owed - self.owed_again}
+        return [f"{name}{number:,}{unit}" for name, number in numbers.items() if number]
+
+    def __str__(self) -> str:
+        notified = [self.notified_words("人")] if self.told or self.owed_again else []
+        if self.is_outnumbered:
+            return _OUTNUMBERED
+        if self.bound:
+            returned = [f"不達{self.returned:,}人"] if self.returned else []
+            return "。".join([f"本人は{self.bound}です", *notified, *returned]) + "。"
+        if not self.total:
+            return "本人の数（名分）は未確定です。"
+        words = "、".join([*notified, *self.remaining_words("人")])
+        doubt = _ASSUMED * self.is_assumed + _LOWERED * self.is_lowered
+        return f"本人{self.total:,}人のうち、{words}。{doubt}"
+
+    def why_not(self, reach: str, persons: int | None, own: int = 0) -> str:
+        """A sentence where an entry names more persons than its group has. `own`: those that it counts already."""
+        rooms: dict[str, int] = {Reach.TOLD: self.reached + self.dropped, Reach.UNDELIVERED: self.reached}
+        rooms |= {Reach.RETURNED: self.returned, Reach.ADDED: self.owed_again + self.dropped if self.owed_again else 0}
+        room = rooms.get(reach, self.owed + self.returned + self.excused) + own
+        if not (self.total and reach and persons) or persons <= room:
+            return ""
+        return (
+            f"対象となる本人は{room:,}人のため、{persons:,}人は登録できません。{self}"
+            "人数と区分を確認してください。本人の数が増えた場合は、先に事故の件数・人数を編集してください。"
+        )
+
+
+def groups_of(
+    entries: Sequence[Coverage], now: Coverage, laws: Collection[Law], *, is_bounded: bool, unaffected: int = 0
+) -> Groups:
+    """`entries`: in the order of time. `is_bounded`: the count has an upper limit, so numbers alone can meet it.
+
+    `unaffected`: how many need no new notice, because the added items do not concern them.
+    """
+    total, groups = now.counts.get(PERSONS), Groups()
+    is_numbered = any(one.reach == EXCUSED and one.recipients for one in entries)
+    for one in entries:
+        # An entry covers no more than were counted then. Another unit that has not grown counted the same persons.
+        uncounted = 0 if growth(one.counts, now.counts) else total or 0
+        whole = one.counts.get(PERSONS) or (sys.maxsize if one.recipients else uncounted)
+        groups = _moved(groups, one, whole, is_current=not unnamed(one, now, laws), keeps_excused=is_numbered)
+    if total:
+        counted = [entry for entry in entries if entry.reach != EXCUSED and not entry.is_upper_bound]
+        most = max((entry.counts.get(PERSONS, 0) for entry in counted), default=0)
+        is_assumed = bool(groups.told) and most > max(total, groups.told + groups.returned + groups.excused)
+        groups = replace(_fitted(groups, total, unaffected), is_assumed=is_assumed)
+    if now.is_upper_bound:
+        groups = replace(groups, bound=Total(total, now.certainty).words)
+    entries = [one for one in entries if one.reach != Reach.UNDELIVERED and one.recipients != 0]
+    current = [one for one in entries if not unnamed(one, now, laws)]
+    named = {unit: max(one.counts.get(unit, 0) for one in current) for each in current for unit in each.counts}
+    left = growth(named | ({PERSONS: total} if total else {}), now.counts)
+    if persons := groups.owed + groups.returned:
+        left = {PERSONS: persons}
+    # A notice of an earlier release has no `reach`, and stood for everybody where the count was open.
+    is_for_all = any(not one.reach or (one.reach in (Reach.OWED, EXCUSED) and not one.recipients) for one in current)
+    if not left and (is_bounded or is_for_all):
+        return replace(groups, is_met=True)
+    notices = [one for one in entries if one.reach != EXCUSED]
+    if notices and not groups.told and (lacking := unnamed(notices[-1], now, laws)):
+        more = in_words(growth(notices[-1].counts, now.counts))
+        return replace(groups, gap=f"{lacking}、増加した{more}" if more else lacking)
+    if now.is_upper_bound and groups.owed:
+        return replace(groups, gap="残りの本人（人数は未確定）" if entries else "")
+    gap = f"残りの{in_words(left) or '本人（人数不明）'}" if entries else ""
+    return replace(groups, gap=gap, is_gap_counted=left == {PERSONS: groups.owed})
+
+
+def _fitted(groups: Groups, total: int, unaffected: int) -> Groups:
+    """Nobody knows who has left a count that fell. The returned and exempt persons keep their entered numbers."""
+    entered = groups.returned + min(groups.excused_by_number, groups.excused)
+    room = max(total - entered, 0)
+    returned = min(groups.returned, total)
+    reached = min(groups.reached, room)
+    unaffected = max(min(unaffected, reached - groups.told), 0)
+    told = min(groups.told + unaffected, room)
+    excused = min(groups.excused, total - returned - told)
+    owed = total - returned - told - excused
+    fitted = Groups(
+        total, told, returned, excused, owed, reached, unaffected=unaffected, dropped=groups.reached - reached
+    )
+    return replace(fitted, is_lowered=bool(entered) and told < groups.told, is_outnumbered=entered > total)
+
+
+def _moved(groups: Groups, entry: Coverage, whole: int, *, is_current: bool, keeps_excused: bool) -> Groups:
+    """After one entry. One without a number is for its whole group; one that lacks present items tells nobody."""
+    told, returned, excused, reached = groups.told, groups.returned, groups.excused, groups.reached
+    number = whole if entry.recipients is None else entry.recipients
+    if entry.reach == Reach.UNDELIVERED:
+        return replace(groups, told=max(told - number, 0), returned=returned + number, reached=max(reached - number, 0))
+    if entry.reach == Reach.TOLD:
+        return replace(groups, told=max(told, min(number, reached))) if is_current else groups
+    if entry.reach == Reach.ADDED:
+        return replace(groups, told=max(told, min(told + number, reached))) if is_current else groups
+    number += returned + excused if entry.recipients is None else 0
+    owed = 0 if entry.reach == Reach.RETURNED else max(whole - told - returned - excused, 0)
+    if entry.reach == EXCUSED:
+        number = min(number, excused + returned + owed) if is_current else 0
+        of_returned = min(max(number - excused, 0), returned)
+        by_number = entry.recipients or groups.excused_by_number + of_returned
+        return replace(
+            groups, returned=returned - of_returned, excused=number, excused_by_number=min(by_number, number)
+        )
+    of_owed = min(number, owed)
+    of_returned = min(number - of_owed, returned)
+    is_spared = entry.reach == Reach.RETURNED or (keeps_excused and not entry.recipients)
+    of_excused = 0 if is_spared else min(number - of_owed - of_returned, excused)
+    number = of_owed + of_returned + of_excused
+    groups = replace(groups, returned=returned - of_returned, reached=max(reached, min(reached + number, whole)))
+    return replace(groups, told=told + number, excused=excused - of_excused) if is_current else groups

@@ -1,0 +1,72 @@
+"""What a new version of the account asks: for each audience for whom it reads otherwise, whether to tell it again."""
+
+from dataclasses import dataclass, replace
+from datetime import date
+
+from incidents.duties.standing import duties_of
+from incidents.follow_up_notices.sent_notices import logs_of
+from incidents.follow_up_notices.updates import Update, account_updates
+from incidents.models import Audience, Incident, Recovery
+from incidents.models.incidents import HARMS
+from incidents.public_explanation.audience_texts import POSTING, PUBLIC, differences, is_progress
+from incidents.public_explanation.facts import RECOVERY
+from incidents.public_explanation.status import ExplanationStatus
+from incidents.public_explanation.versions import PublicExplanation
+
+_RECOVERED = {Recovery.NONE: 0, Recovery.PART: 1, Recovery.PART_DELETED: 1, Recovery.ALL: 2, Recovery.DELETED: 2}
+_RANKS = {"": 0, **{str(recovery.label): rank for recovery, rank in _RECOVERED.items()}}
+
+
+@dataclass(frozen=True)
+class Question:
+    """`needs_reason` for not telling them."""
+
+    update: Update
+    needs_reason: bool
+
+
+def questions_about(
+    incident: Incident, account: PublicExplanation, standing: ExplanationStatus, on: date
+) -> list[Question]:
+    """Return those that confirming `account` asks. What an earlier version has asked is not asked again."""
+    log = logs_of((incident.pk,))[incident.pk]
+    if not (log.messages or standing.page):
+        return []
+    duties = duties_of(incident, on)
+    last = standing.version
+    asked = last.asked if last else []
+    answered = []
+    if last:
+        former = account_updates(incident, duties, log, standing, PublicExplanation.of(last), asked)
+        answered = [(update.key, update.values) for update in former]
+    # A paper of an earlier release has no version either, but it told the facts that it was issued with.
+    if standing.may_be_untrue or not any(message.paper and not message.version for message in log.messages):
+        asked = [Audience.PERSONS, Audience.PRESS, POSTING]
+    updates = account_updates(incident, duties, log, standing, account, asked)
+    news = [update for update in updates if (update.key, update.values) not in answered and not update.waiver]
+    return [Question(update, _needs_reason(update, account, standing)) for update in news]
+
+
+def possible_questions(
+    incident: Incident, account: PublicExplanation, standing: ExplanationStatus, on: date
+) -> list[Question]:
+    """Return one for each audience that has had a version. All of them read the summary, and none an empty one."""
+    return questions_about(incident, replace(account, summary="", cause="?"), standing, on)
+
+
+def _needs_reason(update: Update, account: PublicExplanation, standing: ExplanationStatus) -> bool:
+    if update.key in (PUBLIC, POSTING):
+        return True
+    if standing.account is None:
+        return standing.may_be_untrue
+    changes = differences(standing.account, account, update.key)
+    if update.last and not update.last.version and standing.may_be_untrue and not _has_recovered(standing):
+        return True
+    return not is_progress(changes, account, has_recovered=_has_recovered(standing))
+
+
+def _has_recovered(standing: ExplanationStatus) -> bool:
+    changes = {change.label: change for change in standing.changes}
+    if RECOVERY not in changes or any(changes[label].before for label in changes.keys() & HARMS.values()):
+        return False
+    return _RANKS.get(changes[RECOVERY].before, 2) < _RANKS.get(changes[RECOVERY].after, 0)

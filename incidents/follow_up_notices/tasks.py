@@ -1,0 +1,99 @@
+"""The tasks for the audiences that were told something which is no longer so."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from django.db.models import OuterRef, QuerySet
+from django.db.models.functions import Coalesce, Greatest
+from django.urls import reverse
+
+from incidents.cases.reopened_duties import to_judge
+from incidents.duties.approvals import awaited_approvals
+from incidents.duties.standing import Duties
+from incidents.duties.tasks import report_task, shared_duties
+from incidents.follow_up_notices.sent_notices import logs_of
+from incidents.follow_up_notices.updates import REVIEW, Update, may_owe_update, updates_of, watched
+from incidents.models import LEAK_REPORTS, Audience, Incident, StatementKind, TimelineEvent
+from incidents.public_explanation.audience_texts import PUBLIC
+from incidents.public_explanation.status import account_url, standings_of
+from nerima_core.common.breach_rules import Law
+from nerima_core.web.tasks import Priority, Task, TaskSource, register
+from nerima_core.web.tasks.start_dates import last_of, last_written
+
+_NEW_FACTS = TimelineEvent.history.filter(incident=OuterRef("pk"), is_unread=True)
+
+
+class Untold(NamedTuple):
+    """The updates that one task stands for. `words` are its fields, where they are not those of the source."""
+
+    incident: Incident
+    updates: Sequence[Update]
+    words: dict[str, str]
+
+
+@register
+class UpdatesOwed(TaskSource):
+    """Each further report is a task, and so is a change after a notice that the law required. The rest share one."""
+
+    code = "incident_updates"
+    title = "伝えた内容と異なる事故"
+    order = 15
+    priority = Priority.PROMPT
+    verb = "変わった内容を改めて伝える"
+    button = "変更を確認"
+    assumed_days = 0
+    actions = ("waive_update",)
+    head_action = "view_incident"
+    counted_in = "incident_list"
+    is_computed = True
+    can_return = True
+    related = ["kind", "partner", "department__parent"]
+    queryset = watched(Incident.objects.all())
+    arose = Greatest(last_written(Incident), Coalesce(last_of(_NEW_FACTS), last_written(Incident)))
+
+    def read(self, rows: QuerySet) -> list[Untold]:
+        cases = list(super().read(rows.filter(self.shared("incidents to judge", to_judge))))
+        standings = standings_of(cases)
+        cases = [case for case in cases if may_owe_update(case, standings[case.pk])]
+        duties = shared_duties(self, cases)
+        logs = logs_of(tuple(case.pk for case in cases))
+        found: list[Untold] = []
+        for case in cases:
+            updates = updates_of(case, duties[case], logs[case.pk], standings[case.pk])
+            found += self._untold(case, duties[case], [update for update in updates if update.is_task])
+        # The home reads only the first ones.
+        return sorted(found, key=lambda untold: "duty" not in untold.words)
+
+    def _untold(self, case: Incident, duties: Duties, updates: Sequence[Update]) -> Iterator[Untold]:
+        others = []
+        for update in updates:
+            if words := _legal_words(update, duties):
+                yield Untold(case, [update], words | {"key": f"{self.key_of(case)}:{update.key}"})
+            else:
+                others.append(update)
+        if reviews := [update for update in others if update.audience == REVIEW]:  # the others wait for it
+            words = {"verb": "対外説明を見直す", "button": "見直し", "step_url": account_url(case)}
+            # It decides whether a notice that the law required is owed again, so no other task may hide it.
+            yield Untold(case, reviews, words | ({"duty": reviews[0].title} if duties.notice.articles else {}))
+        elif [update.key for update in others] == [PUBLIC]:
+            url = reverse("decide_publication", args=[case.pk])
+            yield Untold(case, others, {"verb": "事故の公表内容を訂正する", "button": "訂正", "step_url": url})
+        elif others:
+            yield Untold(case, others, {})
+
+    def task(self, row: Untold) -> Task:
+        titles = "、".join(update.title for update in row.updates)
+        labels = "、".join(dict.fromkeys(change.label for update in row.updates for change in update.changes))
+        fields = {"step_url": reverse("waive_update", args=[row.incident.pk])} | row.words
+        law = row.updates[0].law
+        approvals = awaited_approvals(self, row.incident, LEAK_REPORTS if law else [StatementKind.NOTICE], law)
+        return self.line(row.incident, detail=f"{titles}（変更：{labels}）", approvals=approvals, **fields)
+
+
+def _legal_words(update: Update, duties: Duties) -> dict[str, str]:
+    """Return the words of an update that follows a report or a notice under the law; nothing for any other."""
+    if update.law:
+        return report_task("続報", Law(update.law), duties) | {"button": UpdatesOwed.button}
+    if update.audience != Audience.PERSONS or not duties.notice.articles:
+        return {}
+    return {"verb": "変わった内容を本人に通知する", "duty": update.title}

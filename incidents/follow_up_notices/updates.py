@@ -1,0 +1,258 @@
+"""Finds the audiences to whom something was printed that is no longer so. Each is owed a further word or a reason."""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from django.db.models import Q, QuerySet
+
+from incidents.duties.standing import Duties
+from incidents.follow_up_notices.sent_notices import COMMISSION, Log, Message, logs_of
+from incidents.follow_up_notices.snapshots import Change, Snapshot, compare, present_snapshot
+from incidents.models import AccountVersion, Audience, FactRecord, Incident, IncidentStatus, Statement, StatementKind
+from incidents.models.statements import disposed_incidents
+from incidents.public_explanation.audience_texts import ITEMS, POSTING, PUBLIC, differences, only_adds
+from incidents.public_explanation.facts import CAUSE
+from incidents.public_explanation.status import ExplanationStatus, explanation_status
+from incidents.public_explanation.versions import PublicExplanation
+from incidents.publication import substitute_notices
+from nerima_core.common.breach_rules import Law
+from nerima_core.history.fact_snapshots import ChangedFact
+from nerima_core.printing.prose.placeholders import alphanumerics
+
+REVIEW = "account"  # in place of an audience: the account is 要見直し, and somebody has heard of the incident
+_TITLES: dict[str, str] = {
+    REVIEW: "対外説明の見直し",
+    Audience.STATE: f"{COMMISSION}への続報",
+    Audience.PERSONS: "本人への再通知",
+    Audience.PRESS: "プレスリリースの訂正・続報",
+    PUBLIC: "公表内容の訂正",
+    POSTING: "公表ページのプレスリリースの更新",
+}
+_VERBS: dict[str, str] = {Audience.STATE: "報告", Audience.PERSONS: "通知", Audience.PRESS: "発表", PUBLIC: "公表"}
+
+
+@dataclass(frozen=True)
+class Update:
+    """What one audience has not heard. The public page has no `last` message and no `kind` of paper.
+
+    One that `is_duty` is among the incident's duties too, and has their task and their step.
+    One that `is_posting` is about the release on the public page; `to_post` is a later one that is still true.
+    `persons` says how many have had a notice that reads otherwise, where they were counted.
+    """
+
+    incident: Incident
+    audience: str
+    changes: Sequence[Change | ChangedFact]
+    last: Message | None = None
+    kind: str = ""
+    law: str = ""
+    is_duty: bool = False
+    is_posting: bool = False
+    to_post: Statement | None = None
+    persons: int = 0
+
+    @property
+    def key(self) -> str:
+        return POSTING if self.is_posting else self.law or str(self.audience)
+
+    @property
+    def is_cancellation(self) -> bool:
+        return self.incident.status == IncidentStatus.CANCELLED
+
+    @property
+    def title(self) -> str:
+        if self.is_cancellation:
+            return f"{Audience(self.audience).label}への取消しの連絡"
+        return f"{_TITLES[self.audience]}（{Law(self.law).label}）" if self.law else _TITLES[self.key]
+
+    @property
+    def note(self) -> str:
+        labels = "、".join(change.label for change in self.changes)
+        if self.audience == REVIEW:
+            return f"伝えた後に、事実（{labels}）が変わりました。対外説明を見直してください。"
+        verb = _VERBS[self.audience]
+        if self.is_cancellation:
+            return f"{verb}した後に、事故を取り消しました。その旨を連絡し、記録してください。"
+        if self.is_posting and self.last is None:
+            return (
+                "掲載していたプレスリリースが、公表ページにありません。"
+                "本人への通知に代わる措置として掲載していた場合は、改めて掲載してください。"
+            )
+        if self.is_posting:
+            return f"公表ページに掲載しているプレスリリースの内容（{labels}）が、現在の対外説明と異なります。"
+        return f"{verb}した後に、{verb}した内容（{labels}）が変わりました。"
+
+    @property
+    def values(self) -> list[list[str]]:
+        return [[change.label, change.before, change.after] for change in self.changes]
+
+    @property
+    def waiver(self) -> str:
+        """The office's reason for not telling holds only for the changes that it was given for."""
+        waiver = (self.incident.waived_updates or {}).get(self.key)
+        if not waiver:
+            return ""
+        waived = {(label, alphanumerics(after)) for label, _before, after in waiver["values"]}
+        holds = all((change.label, alphanumerics(change.after)) in waived for change in self.changes)
+        return waiver["reason"] if holds else ""
+
+    @property
+    def is_task(self) -> bool:
+        return not (self.is_duty or self.waiver)
+
+
+def watched(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
+    """Narrow to those that can owe a further word. One that an earlier release ended owes no paper."""
+    ended = (IncidentStatus.CLOSED, IncidentStatus.CANCELLED)
+    is_left = Q(status__in=ended, owes_updates=True) & ~Q(pk__in=disposed_incidents().values("document"))
+    was_told = Q(status=IncidentStatus.OPEN, pk__in=FactRecord.objects.values("incident"))
+    is_on_page = Q(pk__in=AccountVersion.objects.filter(is_on_page=True).values("incident"))
+    return incidents.filter(was_told | is_left | is_on_page)
+
+
+def may_owe_update(incident: Incident, standing: ExplanationStatus) -> bool:
+    """Narrow `watched` further. Most published incidents are over, and their page has the present version."""
+    is_over = incident.status == IncidentStatus.CLOSED and not incident.owes_updates
+    return not is_over or standing.may_be_untrue or standing.page != standing.version
+
+
+def updates_of(
+    incident: Incident, duties: Duties, log: Log | None = None, standing: ExplanationStatus | None = None
+) -> list[Update]:
+    """Return those of all audiences, waived or not. A list passes what it has read for all its incidents."""
+    if incident.status == IncidentStatus.CANCELLED:
+        return list(cancellation_updates(incident, log)) if incident.owes_updates else []
+    standing = standing or explanation_status(incident)
+    if incident.status == IncidentStatus.OPEN or (incident.status == IncidentStatus.CLOSED and incident.owes_updates):
+        log = log or logs_of((incident.pk,))[incident.pk]
+    else:  # only the public page goes on speaking of it
+        log = Log()
+    updates = [*_review(incident, duties, log, standing), *_report_updates(incident, duties, log)]
+    if standing.version:
+        updates += account_updates(
+            incident, duties, log, standing, PublicExplanation.of(standing.version), standing.version.asked
+        )
+    return [*updates, *_lost_posting(incident, log, standing)]
+
+
+def paper_updates(incident: Incident, duties: Duties) -> list[Update]:
+    return [update for update in updates_of(incident, duties) if update.audience != PUBLIC]
+
+
+def cancellation_updates(incident: Incident, log: Log | None = None) -> Iterator[Update]:
+    """Yield the persons and the press while they hold a paper and have not heard of the cancellation."""
+    log = log or logs_of((incident.pk,))[incident.pk]
+    change = ChangedFact("事故の扱い", "事故として対応", f"取消し（{incident.cancel_reason}）")
+    if letter := log.letter_before_cancellation():
+        yield Update(incident, Audience.PERSONS, [change], letter)
+    # The press gets no paper about a cancelled incident, so here a call replaces its release.
+    release = log.last_to(Audience.PRESS)
+    if release and not log.to(Audience.PRESS)[-1].snapshot.coverage.is_cancelled:
+        yield Update(incident, Audience.PRESS, [change], release)
+
+
+def _report_updates(incident: Incident, duties: Duties, log: Log) -> Iterator[Update]:
+    """A 確報 that is still to come will tell the changes, so it gets no second task."""
+    for law in Law:
+        last = log.last_to(Audience.STATE, law)
+        follow_ups = [follow_up for follow_up in duties.follow_ups if follow_up.law == law]
+        if last is None or last.paper is None or any(deadline.law == law for deadline in duties.running):
+            continue
+        if not all(follow_up.can_be_waived for follow_up in follow_ups):
+            continue
+        changed = compare(last.snapshot, log.present_snapshot(incident))
+        changes = [change for change in changed if change.is_owed or follow_ups]
+        if changes:
+            yield Update(incident, Audience.STATE, changes, last, last.paper.kind, str(law), is_duty=bool(follow_ups))
+
+
+def _review(incident: Incident, duties: Duties, log: Log, standing: ExplanationStatus) -> Iterator[Update]:
+    """Only a call that the law asked for raises a task. The cause is an item of that notice (規則第45条)."""
+    called = [notice for notice, _ in log.last_notices() if duties.notice.articles and (notice.paper or notice.reach)]
+    has_paper = any(message.paper and message.audience != Audience.STATE for message in log.messages)
+    if standing.may_be_untrue and (standing.page or has_paper or called):
+        yield Update(incident, REVIEW, standing.changes)
+    elif (
+        called
+        and not standing.rows
+        and alphanumerics(incident.cause) not in ("", alphanumerics(called[0].record.facts["cause"]))
+    ):
+        yield Update(incident, REVIEW, [ChangedFact(CAUSE, called[0].record.facts["cause"], incident.cause)])
+
+
+def account_updates(
+    incident: Incident,
+    duties: Duties,
+    log: Log,
+    standing: ExplanationStatus,
+    account: PublicExplanation,
+    asked: Collection[str],
+) -> list[Update]:
+    """Return the audiences whose last version reads otherwise than `account`.
+
+    One that was told without a version counts only if it is among those `asked` about, so that neither the upgrade
+    nor a call that is entered late raises a task.
+    """
+
+    def news(message: Message | None, key: str) -> list[ChangedFact]:
+        is_compared = message is not None and (message.version or key in asked)
+        return differences(standing.held(message.version), account, key) if message and is_compared else []
+
+    updates = []
+    # Where everybody is owed the notice again, that duty is the task, and only an exemption ends it.
+    if duties.notice.groups.told or not duties.notice.is_open:
+        behind = []
+        for notice, size in log.last_notices():
+            # Those whom the added items do concern are the duty's to count.
+            limited = [ITEMS] if duties.notice.groups.unaffected else []
+            if changes := [change for change in news(notice, Audience.PERSONS) if change.label not in limited]:
+                behind.append(Update(incident, Audience.PERSONS, changes, notice, StatementKind.NOTICE, persons=size))
+        updates += [replace(first, persons=sum(update.persons for update in behind)) for first in behind[:1]]
+    release = log.last_to(Audience.PRESS)
+    if changes := news(release, Audience.PRESS):
+        updates.append(Update(incident, Audience.PRESS, changes, release, StatementKind.PRESS_RELEASE))
+    if standing.page and (changes := differences(PublicExplanation.of(standing.page), account, PUBLIC)):
+        return [*updates, Update(incident, PUBLIC, changes)]  # its correction takes an outdated release down
+    posted = next((message for message in reversed(log.messages) if message.is_posted), None)
+    changes = [change for change in news(posted, POSTING) if not (posted and posted.version and only_adds(change))]
+    if changes:
+        updates.append(_posting_update(incident, changes, posted, log, standing))
+    return updates
+
+
+def _lost_posting(incident: Incident, log: Log, standing: ExplanationStatus) -> Iterator[Update]:
+    """Persons who got no notice may have been left to read the release that was taken down."""
+    if (
+        log.messages
+        and not any(message.is_posted for message in log.messages)
+        and substitute_notices.has_lost_posting(incident)
+    ):
+        change = ChangedFact(substitute_notices.LABEL, incident.substitute_measure, substitute_notices.TAKEN_DOWN)
+        yield _posting_update(incident, [change], None, log, standing)
+
+
+def _posting_update(
+    incident: Incident, changes: Sequence[ChangedFact], posted: Message | None, log: Log, standing: ExplanationStatus
+) -> Update:
+    last = log.last_to(Audience.PRESS)
+    to_post = last.paper if last and not last.is_posted and is_still_true(last, standing) else None
+    kind = StatementKind.PRESS_RELEASE
+    return Update(incident, Audience.PRESS, changes, posted, kind, is_posting=True, to_post=to_post)
+
+
+def is_still_true(release: Message, standing: ExplanationStatus) -> bool:
+    """Return whether the account has only gained lines since. One without a version holds until the next one."""
+    if standing.account is None or standing.may_be_untrue:
+        return False
+    if not release.version:
+        return len(standing.rows) == 1
+    return all(map(only_adds, differences(standing.held(release.version), standing.account, POSTING)))
+
+
+def changes_since(report: Statement) -> list[ChangedFact]:
+    """Return the facts that have changed since a report to the Commission was issued."""
+    records = report.fact_records.select_related("incident__kind", "incident__partner")
+    found = [
+        row for record in records for row in compare(Snapshot.of_record(record), present_snapshot(record.incident))
+    ]
+    return [ChangedFact(change.label, change.before, change.after) for change in found]

@@ -1,0 +1,129 @@
+"""Finds what only a person can judge in an account, such as an outdated text, a possible name or a former count."""
+
+import hashlib
+import re
+import unicodedata
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from incidents.duties.coverage import items_in, names_my_number
+from incidents.models import Counted, SecondaryDamage
+from incidents.public_explanation.facts import DAMAGE, FIGURES, ITEMS, KIND, MY_NUMBER, IncidentRows, facts_in
+from incidents.public_explanation.status import ExplanationStatus
+from incidents.public_explanation.versions import LABELS, PARTS, PublicExplanation
+from incidents.rereading.account_marks import outdated_copies, outdated_parts
+from incidents.rereading.counts import figures_in, former_counts
+from incidents.rereading.topics import describe
+from incidents.statements.internal_remarks import remarks_in
+from incidents.statements.staff_names import longer_words
+from nerima_core.files.likely_names import find_names
+
+# As departments, offices and bodies are called; a 所管 that ends otherwise may be a person.
+_BODY = re.compile(r"(?:部|課|室|係|担当|局|所|館|園|校|会|組合|本部|公社|財団|センター|プラザ|ホーム)\d*$")
+
+
+class TextWarning(NamedTuple):
+    """The office either changes the text or ticks `sentence`. A tick for what `is_name` holds for later versions.
+
+    `part` names the part whose text is older than its facts.
+    """
+
+    key: str
+    sentence: str
+    is_name: bool = False
+    part: str = ""
+
+
+def texts_of(account: PublicExplanation) -> list[tuple[str, str]]:
+    """Return where each typed text stands, and the text."""
+    texts = [(f"「{LABELS[name]}」", getattr(account, name)) for name in PARTS]
+    return [*texts, ("「件数・人数」", "\n".join(account.figure_rows)), ("「所管」", "\n".join(account.departments))]
+
+
+def doubts_about(account: PublicExplanation, source: IncidentRows, standing: ExplanationStatus) -> list[TextWarning]:
+    cleared = standing.last.no_names if standing.last else []
+    texts = texts_of(account)
+    words = [*longer_words(texts), *(name for _place, text in texts for name in find_names(text))]
+    words += [name for name in account.departments if not (_BODY.search(name) or find_names(name))]
+    doubts = [
+        TextWarning(word, f"「{word}」は、氏名や、伏せるべき学校名ではない", is_name=True)
+        for word in dict.fromkeys(words)
+        if word not in cleared
+    ]
+    remarks = {word for name in PARTS for word in remarks_in(getattr(account, name))} - {*cleared}
+    doubts += [
+        TextWarning(word, f"「{word}」のある文は、内部向けの記載ではない", is_name=True) for word in sorted(remarks)
+    ]
+    doubts += _outdated_texts(account, source, standing)
+    doubts += _former_counts(account, source, standing)
+    for change in standing.changes:
+        if change.label == KIND and change.before in account.title and change.before not in change.after:
+            sentence = f"「{LABELS['title']}」の「{change.before}」は変更前の種別だが、この記載で正しい"
+            doubts.append(TextWarning("kind", sentence))
+    if _is_reworded(account, standing):
+        doubts += [
+            TextWarning(f"item:{item}", f"追加された項目「{item}」は、言い換えて記載した")
+            for item in _unnamed(account, standing)
+        ]
+    if source.incident.has_my_number is False and _lost_my_number(account, standing):
+        doubts.append(TextWarning("my-number", "個人番号は対象に含まれないが、文中の「個人番号」の記載は正しい"))
+    return doubts
+
+
+def omitted_items(account: PublicExplanation, standing: ExplanationStatus) -> list[str]:
+    """Return the added items that 対象の情報 does not name, unless it was rewritten and so may name them otherwise."""
+    return [] if _is_reworded(account, standing) else _unnamed(account, standing)
+
+
+def _is_reworded(account: PublicExplanation, standing: ExplanationStatus) -> bool:
+    return standing.last is not None and standing.last.data_items.split() != account.data_items.split()
+
+
+def _unnamed(account: PublicExplanation, standing: ExplanationStatus) -> list[str]:
+    """An account without items is for no letter and names none."""
+    if not (standing.version and account.data_items):
+        return []
+    said = unicodedata.normalize("NFKC", account.data_items)
+    added: list[str] = []
+    for change in standing.changes:
+        if change.label == ITEMS:
+            added += [item for item in items_in(change.after) if item not in items_in(change.before)]
+        elif change.label == MY_NUMBER and change.after:
+            added.append("個人番号")
+    unsaid = [item for item in dict.fromkeys(added) if item not in said]
+    return [item for item in unsaid if not (names_my_number(item) and names_my_number(said))]
+
+
+def _lost_my_number(account: PublicExplanation, standing: ExplanationStatus) -> bool:
+    is_ruled_out = any(change.label == MY_NUMBER for change in standing.changes)
+    return is_ruled_out and any(names_my_number(text) for _place, text in texts_of(account))
+
+
+def _outdated_texts(
+    account: PublicExplanation, source: IncidentRows, standing: ExplanationStatus
+) -> Iterator[TextWarning]:
+    is_answered = account.damage in SecondaryDamage.values  # The account's own page can answer this fact.
+    answers = {DAMAGE: str(SecondaryDamage(account.damage).label)} if is_answered else {}
+    kept = outdated_parts(account, standing.rows, facts_in(source) | answers)
+    copied = outdated_copies(account, standing.last, source.incident.pk, answers)
+    for name, changes in (copied | kept).items():
+        # The key has the facts, so that a tick does not outlast a further change.
+        digest = hashlib.sha256(str([change.after for change in changes]).encode()).hexdigest()[:12]
+        subject = f"「{LABELS[name]}」の入力後" if name in kept else f"「{LABELS[name]}」に写した文の入力後"
+        sentence = f"{subject}に{describe(changes)}が変わったが、この記載で正しい"
+        yield TextWarning(f"outdated:{name}:{digest}", sentence, part=name)
+
+
+def _former_counts(
+    account: PublicExplanation, source: IncidentRows, standing: ExplanationStatus
+) -> Iterator[TextWarning]:
+    """Yield each former count, except one that the last version kept on purpose while the figures are unchanged."""
+    earlier = [str(row) for row in source.incident.quantities.filter(counted=Counted.AFFECTED)]
+    former = former_counts([*earlier, *(row.facts.get(FIGURES, "") for row in standing.rows)], source.counts)
+    has_same_figures = standing.version and all(change.label != FIGURES for change in standing.changes)
+    for name in PARTS:
+        kept = figures_in(getattr(standing.version, name)) if has_same_figures else set()
+        for number in sorted((figures_in(getattr(account, name)) & former) - kept):
+            yield TextWarning(
+                f"count:{name}:{number}", f"「{LABELS[name]}」の{number:,}は変更前の数だが、この記載で正しい"
+            )

@@ -1,0 +1,276 @@
+"""The boxes of an account, each with the texts that one press copies into it."""
+
+from collections.abc import Sequence
+from copy import copy
+from datetime import date
+from typing import Any, NamedTuple, Self
+
+from django import forms
+from django.forms.boundfield import BoundField
+
+from incidents.follow_up_notices.questions import Question, possible_questions, questions_about
+from incidents.models import AccountVersion, Audience, Incident, SecondaryDamage, StatementKind
+from incidents.models.quantities import total_persons
+from incidents.public_explanation.audience_texts import POSTING, PUBLIC
+from incidents.public_explanation.checks import doubts_about
+from incidents.public_explanation.facts import FIGURES, source_of, typed_labels
+from incidents.public_explanation.services import Answer, Wording, is_investigated, tick_name, version_from
+from incidents.public_explanation.status import explanation_status, stamp_of
+from incidents.public_explanation.text_suggestions import offers_for, opening_texts
+from incidents.public_explanation.versions import HARMED, INVESTIGATED, LABELS, PARTS, PublicExplanation, required_parts
+from incidents.rereading.forms import TicksField
+from incidents.rereading.topics import ACCOUNT_PARTS
+from nerima_core.common.validators import long_text
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.placeholders import alphanumerics
+from nerima_core.web.forms import StepForm, textarea_field
+
+COPY = "copy"  # the buttons that copy an offer where there is no script
+_OPENED_WITH = "opened_with"  # the key of the version whose texts the page opened with, or 0
+_IN_VIEW = ("summary", "state", "damage", "damage_note", "cause", "measures")
+_INTERNAL = "所管課の記載（内部用）"
+_PROPOSED = "文案"
+_WITHOUT_TYPED_TEXT = ("title", "summary", "advice", "contact")
+_FILLED_IN = ("title", "contact")
+_NOTES = {
+    "summary": "各欄は、です・ます体で入力します。写した文も、そのまま記載されます。",
+    "state": "回収した、ページを削除した、漏えいはなかった など",
+    "cause": "不明の間は「調査中」",
+    "measures": "通知文やプレスリリースに記載します。公表ページの概要には掲載しません。",
+    "contact": "「電話」の後に、電話番号を入力します。",
+}
+_QUESTIONS: dict[str, tuple[str, str]] = {
+    Audience.PERSONS: ("連絡済みの本人", "改めて伝える"),
+    Audience.PRESS: ("報道機関", "続報を発表する"),
+    PUBLIC: ("公表ページ", "訂正する"),
+    POSTING: ("公表ページのプレスリリース", "続報に差し替える"),
+}
+
+
+class SuggestedText(NamedTuple):
+    """`key` is the value of its button."""
+
+    key: str
+    label: str
+    text: str
+
+
+class ExplanationField(NamedTuple):
+    """`tick` keeps an outdated text. `set_aside` is what this user typed while another saved other words."""
+
+    field: BoundField
+    offers: Sequence[SuggestedText]
+    tick: BoundField | None
+    set_aside: str
+
+
+class AccountFields(StepForm):
+    """A form that calls `add_account` has the parts that it names, and the ticks that their words call for."""
+
+    def add_account(self, incident: Incident, day: date, names: Sequence[str], purposes: Sequence[str] = ()) -> None:
+        self.source = source_of(incident)
+        self.standing = explanation_status(incident)
+        self.purposes = purposes
+        self._proposed = offers_for(self.source, day)
+        self._stored, labels = opening_texts(self.source, self.standing.last)
+        self._words = {f"label_{number}": word for number, word in enumerate(typed_labels(self.source.counts))}
+        self.needed = frozenset(required_parts(purposes, incident.secondary_damage))
+        others = set(self.fields)  # the closing has its own `measures`
+        self._add_parts(names)
+        self._parts = self.fields.keys() - others
+        for name, word in self._words.items():
+            self.fields[name] = forms.CharField(label=f"件数・人数の名称（{word}）", required=False, max_length=40)
+            self.initial[name] = labels.get(word, "")
+        self.fields[_OPENED_WITH] = forms.IntegerField(widget=forms.HiddenInput, required=False)
+        self.initial[_OPENED_WITH] = self.standing.last.pk if self.standing.last else 0
+        self._set_aside: dict[str, str] = {}
+        self._ticks: dict[str, str] = {}
+        if self.is_bound:
+            self._take_saved_texts()
+            self._take_copy()
+
+    def _take_saved_texts(self) -> None:
+        """Replace each text that somebody else has saved since the page was opened, so that removed words stay out."""
+        opened_with = str(self[_OPENED_WITH].data or "")
+        if opened_with in ("", str(self.initial[_OPENED_WITH])):
+            return
+        shown = next((row for row in self.standing.rows if str(row.pk) == opened_with), None)
+        parts, labels = opening_texts(self.source, shown)
+        before = parts | {name: labels.get(word, "") for name, word in self._words.items()}
+        saved = self._stored | {name: self.initial[name] for name in self._words}
+        merged: Any = copy(self.data)
+        for name in before.keys() & {*self._parts, *self._words}:
+            if saved[name].split() != before[name].split():
+                typed = self._typed(name)
+                merged[self.add_prefix(name)] = saved[name]
+                if alphanumerics(typed) not in ("", alphanumerics(before[name]), alphanumerics(saved[name])):
+                    self._set_aside[name] = typed
+        merged[self.add_prefix(_OPENED_WITH)] = self.initial[_OPENED_WITH]
+        self.data = merged
+
+    def renew(self) -> None:
+        """Let a form that was refused as outdated be sent again."""
+        renewed: Any = copy(self.data)
+        for name in self.fields.keys() & {"seen", "lock"}:
+            renewed[self.add_prefix(name)] = self.initial[name]
+        self.data = renewed
+
+    def _add_parts(self, names: Sequence[str]) -> None:
+        incident = self.source.incident
+        unused = {"actor_note": not incident.actor_note, "damage_note": incident.secondary_damage not in HARMED}
+        for name in names:
+            if name == "damage_note" and StatementKind.NOTICE in self.purposes and not incident.secondary_damage:
+                choices = [*SecondaryDamage.choices, (INVESTIGATED, "調査中")]
+                self.fields["damage"] = _choice("二次被害", choices)
+                if is_investigated(incident, self.standing.last):
+                    self.optional_notes = self.optional_notes | {"damage": "現在は調査中。判明した場合に選択"}
+                else:
+                    self.needed |= {"damage"}
+            elif unused.get(name) and not (self._stored[name] or self._proposed[name]):
+                continue
+            if most := getattr(AccountVersion, name).field.max_length:
+                self.fields[name] = forms.CharField(label=LABELS[name], required=False, max_length=most)
+            else:
+                self.fields[name] = textarea_field(LABELS[name], 2, required=False, validators=[long_text])
+            self.fields[name].widget.attrs |= (
+                {"placeholder": " "} if name == "damage_note" else {}
+            )  # hidden while empty
+            self.fields[name].help_text = _NOTES.get(name, "")
+            is_proposed = name in self.needed or (name == "title" and not self.standing.last)
+            self.initial[name] = self._stored[name] or (
+                self._proposed[name] if is_proposed and name in _FILLED_IN else ""
+            )
+
+    def _take_copy(self) -> None:
+        for name in (*self._parts, *self._words):
+            for offer in self._offers(name):
+                if offer.key == self.data.get(COPY):
+                    typed: Any = copy(self.data)
+                    typed[self.add_prefix(name)] = offer.text
+                    self.data = typed
+
+    def ask_about_doubts(self) -> None:
+        """Call this last."""
+        doubts = doubts_about(self.account, self.source, self.standing)
+        for part in dict.fromkeys(doubt.part for doubt in doubts):
+            choices = [(doubt.key, doubt.sentence) for doubt in doubts if doubt.part == part]
+            quoted = f"現在の文：{self._stored[part]}" if part and part not in self._parts else ""
+            name = self._ticks[part] = tick_name(part)
+            self.fields[name] = TicksField("読み直しが必要な文" if part else "確認が必要な語", choices, quoted)
+            if part:
+                self.optional_notes = self.optional_notes | {name: "文を改めない場合にチェック"}
+            else:
+                self.needed |= {name}
+
+    def unchecked(self) -> Self:
+        """Return it for a copy or a preview, where what is not typed yet is no error."""
+        self.errors.clear()
+        return self
+
+    def _typed(self, name: str) -> str:
+        """The preview and the ticks need the texts before the form is valid."""
+        return str(clean(self[name].value() or "")).strip() if name in self.fields else ""
+
+    def wording(self, **more: Any) -> Wording:
+        parts = self._stored | {name: self._typed(name) for name in PARTS if name in self._parts}
+        labels = {word: self._typed(name) for name, word in self._words.items()}
+        damage = self._typed("damage") if self._typed("damage") in (*SecondaryDamage.values, INVESTIGATED) else ""
+        checked = [key for name in self._ticks.values() for key in self[name].value() or ()]
+        return Wording(parts, labels, damage, self.purposes, checked, **more)
+
+    @property
+    def account(self) -> PublicExplanation:
+        return PublicExplanation.of(version_from(self.wording(), self.source, self.standing))
+
+    def _offers(self, name: str) -> list[SuggestedText]:
+        texts = [(_PROPOSED if name in _WITHOUT_TYPED_TEXT else _INTERNAL, self._proposed.get(name, ""))]
+        if name == "summary":
+            texts.append((_INTERNAL, self.source.incident.summary))
+        elif name in self._words:
+            texts.append((_INTERNAL, self._words[name]))
+        key = self.add_prefix(name)
+        return [SuggestedText(f"{key}-{number}", label, text) for number, (label, text) in enumerate(texts) if text]
+
+    def _boxes(self, names: Sequence[str]) -> list[ExplanationField]:
+        ticks = {part: self[name] for part, name in self._ticks.items()}
+        return [
+            ExplanationField(self[name], self._offers(name), ticks.get(name), self._set_aside.get(name, ""))
+            for name in names
+            if name in (*self._parts, *self._words)
+        ]
+
+    @property
+    def other_ticks(self) -> list[BoundField]:
+        """Return the ticks that belong to no field of this page."""
+        return [self[name] for part, name in self._ticks.items() if part not in self._parts]
+
+    @property
+    def boxes(self) -> list[ExplanationField]:
+        return self._boxes(_IN_VIEW)
+
+    @property
+    def folded_boxes(self) -> list[ExplanationField]:
+        return self._boxes([*(name for name in PARTS if name not in _IN_VIEW), *self._words])
+
+    @property
+    def fold_label(self) -> str:
+        return "、".join(dict.fromkeys(str(box.field.label).partition("（")[0] for box in self.folded_boxes))
+
+    @property
+    def is_unfolded(self) -> bool:
+        changed = {change.label for change in self.standing.changes}
+        for field, offers, tick, set_aside in self.folded_boxes:
+            concerned = (FIGURES,) if field.name in self._words else ACCOUNT_PARTS[field.name].facts
+            is_new = field.name in self.needed and not self._stored[field.name]
+            is_copied = any(offer.key == self.data.get(COPY) for offer in offers)
+            had_advice = self.standing.last and self.standing.last.advice
+            is_baseless = field.name == "advice" and changed and had_advice and not offers
+            is_marked = tick is not None or set_aside or field.errors
+            if is_new or is_copied or is_baseless or is_marked or changed & set(concerned):
+                return True
+        return False
+
+
+class AccountForm(AccountFields):
+    """All the parts, and a question for each audience that has had a version."""
+
+    seen = forms.CharField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, incident: Incident, day: date, purposes: Sequence[str] = (), **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.add_account(incident, day, PARTS, purposes)
+        self.initial["seen"] = stamp_of(self.source, self.standing)
+        asked = questions_about(incident, self.account, self.standing, day)
+        possible = possible_questions(incident, self.account, self.standing, day)
+        self._questions = {question.update.key: question for question in (*possible, *asked)}
+        for key, question in self._questions.items():
+            self._add_question(key, question, is_asked=question in asked)
+        self.ask_about_doubts()
+
+    def _add_question(self, key: str, question: Question, *, is_asked: bool) -> None:
+        whom, deed = _QUESTIONS[key]
+        if question.update.persons:
+            whom += f"（{question.update.persons:,}名）"
+        self.fields[f"tells_{key}"] = _choice(whom, [("yes", deed), ("no", "行わない")])
+        total = total_persons(self.source.counts)
+        if total and total.value and question.update.persons > total.value:
+            self.fields[f"tells_{key}"].help_text = "対象から外れた方を含みます。その方への連絡も判断してください。"
+        self.fields[f"reason_{key}"] = textarea_field(f"行わない理由（{_QUESTIONS[key][0]}）", 1, required=False)
+        reason = "公開しません" if key in (PUBLIC, POSTING) else "経過が加わったのみの場合は不要"
+        self.optional_notes = self.optional_notes | {f"tells_{key}": "文を改めた場合に選択", f"reason_{key}": reason}
+        if is_asked:
+            self.needed |= {f"tells_{key}"}
+
+    @property
+    def questions(self) -> list[tuple[BoundField, BoundField]]:
+        return [(self[f"tells_{key}"], self[f"reason_{key}"]) for key in self._questions]
+
+    def arguments(self) -> dict[str, Any]:
+        given = self.cleaned_data
+        answered = [key for key in self._questions if given[f"tells_{key}"]]
+        answers = {key: Answer(given[f"tells_{key}"] == "yes", given[f"reason_{key}"]) for key in answered}
+        return {"wording": self.wording(answers=answers, seen=given["seen"])}
+
+
+def _choice(label: str, choices: Sequence[tuple[str, Any]]) -> forms.ChoiceField:
+    return forms.ChoiceField(label=label, choices=choices, widget=forms.RadioSelect, required=False)

@@ -1,0 +1,194 @@
+"""Confirms an account as a new version, with the answers about those who have had an earlier one."""
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import NamedTuple
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from incidents.follow_up_notices.questions import Question, questions_about
+from incidents.models import AccountVersion, Incident, IncidentStatus, SecondaryDamage, StatementKind
+from incidents.occurrence import month_words
+from incidents.public_explanation.checks import TextWarning, doubts_about, omitted_items, texts_of
+from incidents.public_explanation.facts import IncidentRows, facts_in, shown_in, source_of, typed_labels
+from incidents.public_explanation.status import ExplanationStatus, explanation_status, stamp_of
+from incidents.public_explanation.versions import INVESTIGATED, LABELS, PARTS, PublicExplanation, required_parts
+from incidents.statements.staff_names import NamesStaff, staff_names
+from nerima_core.history.errors import StalePage
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.locks import lock_and_authorize
+
+ACTION = "confirm_account"
+_REACHABLE = re.compile(r"(?:\d[-‐−－ー()（） ]{0,2}){10}|電話\D{0,4}\d")
+_PROGRESS = "経過が加わったのみのため"
+
+
+class Answer(NamedTuple):
+    """Whether an audience is told again, and else why not."""
+
+    tells: bool
+    reason: str = ""
+
+
+@dataclass(frozen=True)
+class Wording:
+    """What the office has entered. A part that `parts` does not name stays as it was.
+
+    damage    a SecondaryDamage or INVESTIGATED, where the incident has none
+    purposes  the kinds of paper whose parts are required
+    checked   the keys of the doubts that the office has ticked
+    answers   by the key of an audience
+    seen      `stamp_of` as the page showed it, where there was a page
+    """
+
+    parts: Mapping[str, str]
+    count_labels: Mapping[str, str] = field(default_factory=dict)
+    damage: str = ""
+    purposes: Sequence[str] = ()
+    checked: Collection[str] = ()
+    answers: Mapping[str, Answer] = field(default_factory=dict)
+    seen: str = ""
+
+
+def version_from(wording: Wording, source: IncidentRows, standing: ExplanationStatus) -> AccountVersion:
+    """Return the unsaved version that confirming would store."""
+    last = standing.last or AccountVersion()
+    labels = {**last.count_labels, **wording.count_labels}
+    labels = {word: labels[word] for word in typed_labels(source.counts) if labels.get(word)}
+    shown = shown_in(source, labels)
+    incident = source.incident
+    if incident.is_all_clear:
+        shown["is_harmless"] = True
+    shown["damage"] = shown["damage"] or wording.damage or (INVESTIGATED if is_investigated(incident, last) else "")
+    parts = {name: wording.parts.get(name, getattr(last, name)) for name in PARTS}
+    return AccountVersion(incident=source.incident, count_labels=labels, facts=facts_in(source), shown=shown, **parts)
+
+
+def is_investigated(incident: Incident, last: AccountVersion | None) -> bool:
+    """Return whether 二次被害 stays 調査中 without being asked. News of whether anything leaked asks it anew."""
+    if last and last.shown.get("damage") == INVESTIGATED:
+        return bool(last.shown.get("is_harmless")) == incident.is_all_clear
+    return incident.is_investigated("secondary_damage") and not incident.is_all_clear
+
+
+@transaction.atomic
+def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Actor) -> AccountVersion:
+    """Store a version, unless neither a word nor a fact differs from the last one and no text was ticked.
+
+    Raises StalePage, and ValidationError by the names of the form's fields.
+    """
+    incident = lock_and_authorize(incident, actor, ACTION)
+    source = source_of(incident)
+    standing = explanation_status(incident)
+    if wording.seen and wording.seen != stamp_of(source, standing):
+        raise StalePage
+    if wording.damage in SecondaryDamage.values and not incident.secondary_damage:
+        incident.secondary_damage = wording.damage
+    version = version_from(wording, source, standing)
+    account = PublicExplanation.of(version)
+    doubts = doubts_about(account, source, standing)
+    questions = questions_about(incident, account, standing, on)
+    faults = _faults_of_parts(account, wording, standing) | _faults_of_answers(questions, wording.answers)
+    faults |= _faults_of_doubts([doubt for doubt in doubts if doubt.key not in wording.checked])
+    if faults:
+        raise ValidationError(faults)
+
+    last = standing.version or AccountVersion()
+    month = last.shown.get("state_month") if version.state == last.state else month_words(on)
+    if version.state and month:
+        version.shown["state_month"] = month
+    version.ticked_parts = [doubt.part for doubt in doubts if doubt.part]
+    is_same = all(getattr(version, name) == getattr(last, name) for name in (*PARTS, "facts", "shown"))
+    if is_same and not version.ticked_parts:
+        return last
+    version.no_names = [*last.no_names, *(doubt.key for doubt in doubts if doubt.is_name)]
+    version.asked = sorted({*last.asked, *(question.update.key for question in questions)})
+    version.number = 1 + sum(row.number is not None for row in standing.rows)
+    version.store_as(actor, action=ACTION, confirmed_on=on)
+    _store_answers(incident, questions, wording.answers, actor)
+    return version
+
+
+@transaction.atomic
+def confirm_accounts(
+    wordings: Mapping[Incident, Wording], *, on: date, actor: Actor
+) -> dict[Incident, ValidationError]:
+    """Confirm all or none, and return the refusals. Raises StalePage."""
+    refusals = {}
+    for incident in sorted(wordings, key=lambda incident: incident.pk):
+        try:
+            confirm_account(incident, wording=wordings[incident], on=on, actor=actor)
+        except ValidationError as refusal:
+            refusals[incident] = refusal
+    if refusals:
+        transaction.set_rollback(True)
+    return refusals
+
+
+def put_on_page(version: AccountVersion, *, actor: Actor, action: str) -> None:
+    """Make it the one that the public page shows, as part of a publication or a correction."""
+    for shown in AccountVersion.objects.filter(incident=version.incident_id, is_on_page=True).exclude(pk=version.pk):
+        shown.store_as(actor, action=action, is_on_page=False)
+    if not version.is_on_page:
+        version.store_as(actor, action=action, is_on_page=True)
+
+
+def _faults_of_parts(account: PublicExplanation, wording: Wording, standing: ExplanationStatus) -> dict[str, str]:
+    faults = {name: f"{LABELS[name]}を入力してください。" for name in account.empty_parts(*wording.purposes)}
+    if StatementKind.NOTICE in wording.purposes and not account.damage:
+        faults["damage"] = "本人への通知には、二次被害の記載が必要です。分からない場合は「調査中」を選択してください。"
+    if "contact" in required_parts(wording.purposes, "") and not _REACHABLE.search(account.contact):
+        faults["contact"] = "問合せ先に、電話番号を入力してください。"
+    if omitted := omitted_items(account, standing):
+        faults["data_items"] = f"追加された項目（{'、'.join(omitted)}）を記載してください。"
+    places = {f"「{label}」": name for name, label in LABELS.items()}
+    named = [found for found in staff_names(texts_of(account)) if not found.word]
+    for place in dict.fromkeys(found.place for found in named):
+        faults[places.get(place, "__all__")] = str(NamesStaff(found for found in named if found.place == place))
+    return faults
+
+
+def _faults_of_doubts(unticked: Sequence[TextWarning]) -> dict[str, str]:
+    faults = {}
+    for doubt in unticked:
+        subject = f"「{LABELS[doubt.part]}」は、事実が変わる前の文です" if doubt.part else "確認が必要な語があります"
+        faults[tick_name(doubt.part)] = f"{subject}。文を改めるか、このままでよい場合はチェックを入れてください。"
+    return faults
+
+
+def tick_name(part: str) -> str:
+    """Return the name of the form's field that has the tick of an outdated part, or without a part the other ticks."""
+    return f"checked_{part}" if part else "checked"
+
+
+def _faults_of_answers(questions: Sequence[Question], answers: Mapping[str, Answer]) -> dict[str, str]:
+    faults = {}
+    for question in questions:
+        key = question.update.key
+        labels = "、".join(change.label for change in question.update.changes)
+        if key not in answers:
+            faults[f"tells_{key}"] = f"伝えた内容と異なる点があります（{labels}）。改めて伝えるかを選択してください。"
+        elif question.needs_reason and not (answers[key].tells or answers[key].reason.strip()):
+            faults[f"reason_{key}"] = f"改めて伝えない理由を入力してください（異なる点：{labels}）。"
+    return faults
+
+
+def _store_answers(
+    incident: Incident, questions: Sequence[Question], answers: Mapping[str, Answer], actor: Actor
+) -> None:
+    """An audience without a waiver is a task. Whoever has the incident open sees that it changed."""
+    waivers = dict(incident.waived_updates or {})
+    reasons = []
+    for update in (question.update for question in questions):
+        answer = answers[update.key]
+        if answer.tells:
+            waivers.pop(update.key, None)
+            incident.owes_updates |= incident.status == IncidentStatus.CLOSED
+        else:
+            waivers[update.key] = {"reason": answer.reason.strip() or _PROGRESS, "values": update.values}
+            reasons.append(f"{update.title}を行わない理由：{waivers[update.key]['reason']}")
+    incident.check_lock(incident.lock)
+    incident.store_as(actor, action=ACTION, reason="\n".join(reasons), waived_updates=waivers or None)

@@ -1,0 +1,138 @@
+"""How an incident's account stands: its versions, and the facts that have changed since the last one (要見直し)."""
+
+import hashlib
+import json
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from django.urls import reverse
+
+from incidents.models import AccountVersion, Incident
+from incidents.public_explanation.audience_texts import only_adds
+from incidents.public_explanation.facts import MEASURES, IncidentRows, facts_in, sources_of
+from incidents.public_explanation.versions import LABELS, PublicExplanation
+from incidents.rereading.account_marks import outdated_parts
+from nerima_core.common.request_cache import request_cached
+from nerima_core.history.errors import DomainError
+from nerima_core.history.fact_snapshots import ChangedFact
+
+
+class AccountNotReady(DomainError):
+    """Nothing new goes to outsiders. `url` is the page that mends it."""
+
+    def __init__(self, incident: Incident, why: str, kind: str = "") -> None:
+        self.url = account_url(incident, kind)
+        super().__init__(f"事故{incident.receipt_number}の{why}先に、対外説明を確定してください。")
+
+
+@dataclass(frozen=True)
+class ExplanationStatus:
+    """`rows` are the versions and any draft, the oldest first."""
+
+    rows: Sequence[AccountVersion] = ()
+    changes: Sequence[ChangedFact] = ()
+
+    @property
+    def last(self) -> AccountVersion | None:
+        return self.rows[-1] if self.rows else None
+
+    @property
+    def version(self) -> AccountVersion | None:
+        """The one from which things go out. There is none while a draft waits for the office."""
+        return self.last if self.last and self.last.number else None
+
+    @property
+    def account(self) -> PublicExplanation | None:
+        return PublicExplanation.of(self.version) if self.version else None
+
+    @property
+    def page(self) -> AccountVersion | None:
+        return next((row for row in self.rows if row.is_on_page), None)
+
+    @property
+    def needs_review(self) -> bool:
+        return bool(self.changes)
+
+    @property
+    def may_be_untrue(self) -> bool:
+        """A further measure, which the 確報 or the closing often brings, makes nothing untrue that has gone out."""
+        return any(change.label != MEASURES or not only_adds(change) for change in self.changes)
+
+    @property
+    def shown_changes(self) -> list[ChangedFact]:
+        """The changes without the lines that they have kept."""
+        shown = []
+        for change in self.changes:
+            before = change.before.splitlines()
+            after = change.after.splitlines()
+            gone = "\n".join(line for line in before if line not in after)
+            new = "\n".join(line for line in after if line not in before)
+            shown.append(ChangedFact(change.label, gone, new) if gone or new else change)
+        return shown
+
+    def held(self, key: int | None) -> PublicExplanation:
+        """Return the version with that key, or the empty account."""
+        return next((PublicExplanation.of(row) for row in self.rows if row.pk == key), PublicExplanation())
+
+    def obstacle(self, kind: str = "") -> str:
+        """Return why a paper of this kind, or a publication, cannot go out; "" if it can."""
+        if self.account is None:
+            return "対外説明が、確定していません。"
+        if self.changes:
+            return f"対外説明は、要見直しです（変わった事実：{'、'.join(change.label for change in self.changes)}）。"
+        # Only a version that was confirmed before there were ticks can have such a part.
+        if outdated := outdated_parts(self.rows[-1], self.rows, self.rows[-1].facts):
+            return f"対外説明の{'、'.join(LABELS[name] for name in outdated)}は、事実が変わる前の文です。"
+        if lacking := self.account.lacking(kind):
+            return f"対外説明に、{'、'.join(lacking)}がありません。"
+        return ""
+
+    def is_ready(self, kind: str = "") -> bool:
+        return not self.obstacle(kind)
+
+
+def standings_of(incidents: Sequence[Incident]) -> dict[int, ExplanationStatus]:
+    """Return them by key, in five queries for any number. It takes one where none has an account."""
+    rows: dict[int, list[AccountVersion]] = defaultdict(list)
+    for row in AccountVersion.objects.filter(incident__in=[incident.pk for incident in incidents]):
+        rows[row.incident_id].append(row)
+    standings = dict.fromkeys((incident.pk for incident in incidents), ExplanationStatus())
+    for key, source in sources_of([incident for incident in incidents if incident.pk in rows]).items():
+        then = rows[key][-1].facts
+        now = facts_in(source)
+        changed = [label for label in now if label in then and then[label].split() != now[label].split()]
+        standings[key] = ExplanationStatus(
+            rows[key], [ChangedFact(label, then[label], now[label]) for label in changed]
+        )
+    return standings
+
+
+@request_cached
+def explanation_status(incident: Incident) -> ExplanationStatus:
+    """The desk annotates its incident with `has_account`, which spares the query."""
+    return standings_of([incident])[incident.pk] if getattr(incident, "has_account", True) else ExplanationStatus()
+
+
+def unready(incidents: Sequence[Incident]) -> list[Incident]:
+    """Return those that cannot be published as they stand."""
+    standings = standings_of(incidents)
+    return [incident for incident in incidents if not standings[incident.pk].is_ready()]
+
+
+def require_account(incident: Incident, kind: str = "") -> AccountVersion:
+    """Return the version from which something new may go out. Raises AccountNotReady."""
+    standing = explanation_status(incident)
+    if standing.version is None or not standing.is_ready(kind):
+        raise AccountNotReady(incident, standing.obstacle(kind), kind)
+    return standing.version
+
+
+def account_url(incident: Incident, kind: str = "") -> str:
+    return reverse("confirm_account", args=[incident.pk], query={"for": kind} if kind else None)
+
+
+def stamp_of(source: IncidentRows, standing: ExplanationStatus) -> str:
+    """Return what tells whether a page showed the present facts and the last version."""
+    shown = [facts_in(source), standing.last.pk if standing.last else None]
+    return hashlib.sha256(json.dumps(shown).encode()).hexdigest()[:20]

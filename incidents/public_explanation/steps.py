@@ -1,0 +1,40 @@
+"""The account as a step of the desk."""
+
+from incidents.duties.standing import Duties
+from incidents.models import Incident, StatementKind
+from incidents.public_explanation.status import ExplanationStatus, account_url
+from incidents.publication import publishing
+from nerima_core.common.wareki import month_day
+from nerima_core.web.steps import Button, Step, StepLink
+
+_TITLE = "対外説明"
+
+
+def papers_ahead(incident: Incident, duties: Duties) -> list[str]:
+    """Return the kinds of paper that are owed to outsiders, so that one visit to the page serves them all."""
+    is_owed = {
+        StatementKind.NOTICE: bool(duties.notice.articles and duties.notice.is_open),
+        StatementKind.PRESS_RELEASE: publishing.is_due_at_once(incident, publishing.policy_on(duties.day), duties),
+    }
+    return [kind for kind, is_so in is_owed.items() if is_so]
+
+
+def account_button(incident: Incident, standing: ExplanationStatus, kind: str = "") -> Button:
+    label = "対外説明を見直す" if standing.version else "対外説明を作成"
+    return Button(label, account_url(incident, kind))
+
+
+def account_step(incident: Incident, standing: ExplanationStatus, *, must_review: bool) -> Step:
+    """Until something is to go out it is optional: the step of that paper then leads here.
+
+    `must_review`: somebody has heard of the incident without an account, and its facts have changed since.
+    """
+    button = account_button(incident, standing)
+    version = standing.version
+    if standing.needs_review and (version or must_review):
+        note = f"要見直し：{'、'.join(change.label for change in standing.changes)}が変わりました。"
+        return Step(_TITLE, optional=not standing.may_be_untrue, note=note, button=button)
+    if version and version.confirmed_on:
+        note = f"{month_day(version.confirmed_on)}確定（第{version.number}版）"
+        return Step(_TITLE, done=True, note=note, links=[StepLink("対外説明を改める", button.url)])
+    return Step(_TITLE, optional=not must_review, note="本人への通知と公表に使う文です。", button=button)

@@ -1,0 +1,44 @@
+"""Whether an incident is plain: no head applies, it has no 特定個人情報, and nothing is unknown."""
+
+from incidents.cases.contractors import lacks_subcontractor
+from incidents.cases.source_cases import earlier_day
+from incidents.duties.asking import Question
+from incidents.duties.standing import Duties
+from incidents.models import CauseCertainty, DutyReply, Incident, IncidentStatus, SecondaryDamage
+from incidents.statements.joint_releases import statements_about
+from nerima_core.common.breach_rules import OUTSIDE_68
+from nerima_core.common.regime import Body
+
+
+def looks_plain(incident: Incident, duties: Duties) -> bool:
+    """Judge without a query, for a task or a link. The page itself checks `is_plain`."""
+    if incident.status not in (IncidentStatus.REPORTED, IncidentStatus.OPEN) or incident.publication:
+        return False
+    if incident.has_my_number is not False or duties.lacks_the_day or duties.strays:
+        return False
+    if not incident.cause or incident.cause_certainty == CauseCertainty.UNKNOWN or not incident.recovery:
+        return False
+    if incident.secondary_damage in (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED):
+        return False
+    if OUTSIDE_68[Body.ASSEMBLY] in duties.scope.outside_68:  # its own ordinance may ask for a report
+        return False
+    return bool(duties.questions) and all(map(_is_ruled_out, duties.questions))
+
+
+def _is_ruled_out(question: Question) -> bool:
+    if question.answer and (question.reply != DutyReply.NO or question.is_overtaken):
+        return False
+    return question.suggestion.reply == DutyReply.NO
+
+
+def is_plain(incident: Incident, duties: Duties) -> bool:
+    """Check also that no other step of the ordinary way is waiting."""
+    if not looks_plain(incident, duties):
+        return False
+    if not incident.quantities.filter(is_removed=False, value__isnull=False).exists():
+        return False
+    if earlier_day(incident) or lacks_subcontractor(incident):
+        return False
+    if incident.events.in_use().filter(is_unread=True).exists():
+        return False
+    return not statements_about(incident).standing().exists()

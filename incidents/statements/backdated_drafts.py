@@ -1,0 +1,72 @@
+"""Composes the draft of a paper that has already left as of the day on which it did."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from incidents.models import Incident, Statement
+from incidents.statements import services
+from incidents.statements.checks import known_day, require_same_sections
+from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services import approvals, issuance
+from nerima_core.dispatches.services.locks import describe, dispatch_for_draft, save
+from nerima_core.history.write_context import Actor
+from nerima_core.organization import rules
+from nerima_core.organization.locks import lock_and_authorize
+
+_ACTION = "edit_statement"
+
+
+@transaction.atomic
+def begin_left_report(
+    incident: Incident,
+    *,
+    kind: str,
+    law: str,
+    sent_on: date,
+    means: str,
+    on: date,
+    actor: Actor,
+) -> Statement:
+    """Return the report's draft, a new one if there is none, as of `sent_on`."""
+    incident = lock_and_authorize(incident, actor, "draft_statement")
+    _require_possible(incident, sent_on, on)
+    draft = incident.statements.filter(kind=kind, law=law, status=PaperStatus.DRAFT).order_by("pk").last()
+    if draft is None:
+        draft = services.draft_statement(incident, kind=kind, law=law, paper_day=sent_on, actor=actor)
+    return note_departure(draft, sent_on=sent_on, means=means, on=on, actor=actor)
+
+
+@transaction.atomic
+def note_departure(statement: Statement, *, sent_on: date, means: str, on: date, actor: Actor) -> Statement:
+    """Date a draft `sent_on`, and hold it to that day's facts until it is issued. What a person wrote stays."""
+    kind = kinds.get(statement.PAPER_KIND)
+    row: Statement = kind.lock(statement.pk)
+    rules.require(actor, _ACTION, row.incident)
+    issuance.require_draft(row)
+    _require_possible(row.incident, sent_on, on)
+    require_same_sections(row, sent_on)
+    row.store_as(actor, action=_ACTION, paper_day=sent_on)
+    approvals.void(kind.code, row, actor=actor, action=_ACTION)
+    dispatch = dispatch_for_draft(kind, row)
+    dispatch.options = {"sent_on": str(sent_on), "means": means}
+    describe(dispatch, row, dispatch.options)
+    save(dispatch, actor, _ACTION)
+    if row.law:  # any other paper left with the words that it has
+        services.take_facts(row, actor)
+    services.redate(row, actor, _ACTION)
+    row = kind.get(row.pk)
+    approvals.note_facts(kind.code, row, actor=actor, action=_ACTION)
+    return row
+
+
+def _require_possible(incident: Incident, sent_on: date, on: date) -> None:
+    if sent_on > on:
+        raise ValidationError({"sent_on": f"送付した日は、本日（{format_date(on)}）までの日にしてください。"})
+    first = known_day(incident).start
+    if first and sent_on < first:
+        words = f"この書類は、{format_date(first)}より前には送付できません。送付した日を確認してください。"
+        raise ValidationError({"sent_on": words})

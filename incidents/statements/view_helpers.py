@@ -1,0 +1,98 @@
+"""What the pages about one paper share: finding it, and a form that stands beside its preview."""
+
+from functools import cached_property
+from typing import Any, cast
+
+from django.forms import BaseForm
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, render
+from django.urls import reverse
+
+from incidents.cases.views.answering import LIST_PAGE, find_incident
+from incidents.models import Statement, StatementKind
+from incidents.statements.changes import has_left
+from incidents.statements.checks import missing_parts
+from incidents.statements.draft_warnings import cautions_of
+from incidents.statements.joint_releases import readable
+from incidents.statements.paper_kind import STATEMENTS
+from nerima_core.dispatches.numbers import show_last_number
+from nerima_core.dispatches.services.approvals import ApprovalState
+from nerima_core.dispatches.steps import SUBMIT
+from nerima_core.history.casekeys import CaseKeyErased
+from nerima_core.organization.models import User
+from nerima_core.web.service_views import ServiceFormView, ServiceView
+
+_PAST_DAY = (
+    "過去の日付にはできません。既に送付した書類は、日付を戻して保存し、"
+    "事故のページの「既に報告した」または「既に送付した書類を登録」で、送付した日を入力してください。"
+)
+
+
+def find_statement(request: HttpRequest, action: str, pk: int, number: int) -> Statement:
+    incident = find_incident(request, action, pk)
+    papers = readable(incident, cast(User, request.user))
+    rows = papers.with_dispatch().select_related("file", "key").prefetch_related("sections")
+    statement: Statement = get_object_or_404(rows, pk=number)
+    if statement.is_destroyed:  # type: ignore[attr-defined]  # an annotation
+        raise CaseKeyErased
+    if statement.incident_id == incident.pk:
+        statement.incident = incident
+    return statement
+
+
+class StatementView(ServiceView):
+    """About the statement of the URL; the permission is asked about its case."""
+
+    list_page = LIST_PAGE
+
+    def get_object(self) -> Statement:
+        return find_statement(self.request, self.url_name, **self.kwargs)
+
+    @cached_property
+    def paper_cautions(self) -> list[str]:
+        return cautions_of(self.object)
+
+
+class DraftEditor[Form: BaseForm](StatementView, ServiceFormView):
+    """A POST with `preview` saves nothing. The template extends incidents/draft_editor.html."""
+
+    def preview(self, form: Form) -> str:
+        """Return the sheet with what the form holds, which may have errors."""
+        raise NotImplementedError
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if "preview" not in request.POST:
+            return super().post(request, *args, **kwargs)
+        context = self.get_context_data()
+        context["form"].errors.clear()  # what is not typed yet is no error
+        return render(request, self.template_name, context)
+
+    def get_form(self, form_class: type[BaseForm] | None = None) -> Form:
+        form: Form = super().get_form(form_class)
+        show_last_number(form, "number", STATEMENTS, self.object)
+        return form
+
+    def refuse_past_day(self, form: Form) -> None:
+        """A past date would give way to the day of issue unnoticed."""
+        day = form.is_valid() and form.cleaned_data.get("paper_day")
+        if day and day < self.today and day != self.object.paper_day:
+            form.add_error("paper_day", _PAST_DAY)
+
+    @cached_property
+    def standing(self) -> ApprovalState | None:
+        return ApprovalState.of(STATEMENTS, self.object) if self.object.pk else None
+
+    @property
+    def has_left(self) -> bool:
+        return self.standing is not None and has_left(self.object, self.standing.dispatch)
+
+    def page_context(self, form: Form) -> dict[str, Any]:
+        form.is_valid()
+        return {"statement": self.object, "fragment": self.preview(form), "standing": self.standing}
+
+    def url_after_writing(self, draft: Statement) -> str:
+        """Return the form again while something is missing, the case after a request, and else the page of issue."""
+        missing = missing_parts(draft)
+        if SUBMIT in self.request.POST and not missing and draft.kind != StatementKind.PROMPT:
+            return str(draft.incident.get_absolute_url())
+        return reverse("complete_statement" if missing else "issue_statement", args=[draft.incident_id, draft.pk])

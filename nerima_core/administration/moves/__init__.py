@@ -1,1 +1,0 @@
-"""一括異動の表: from a personnel list or typed rows to the lines of `organization.moves.plans`."""

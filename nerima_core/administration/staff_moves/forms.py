@@ -1,0 +1,138 @@
+"""The form of 一括異動."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from nerima_core.administration.staff_moves import personnel_lists
+from nerima_core.administration.staff_moves.personnel_lists import COLUMNS, Row
+from nerima_core.administration.staff_moves.row_parser import LineReader
+from nerima_core.common.row_fields import RowsWidget
+from nerima_core.common.tables import limits
+from nerima_core.common.tables.datatypes import TableError
+from nerima_core.common.tables.reader import ACCEPTED
+from nerima_core.common.validators import text_up_to
+from nerima_core.history.write_context import Actor
+from nerima_core.organization.staff_moves.plans import Plan, StaffMoveLine
+from nerima_core.organization.staff_moves.services import NOTHING_MOVES
+from nerima_core.web.forms import StepForm, date_field, textarea_field
+
+MOST_ROWS = 600  # their cells stay within the fields of one request
+BLANK_ROWS = 30
+SHOWN_FAULTS = 50
+
+
+class TableWidget(RowsWidget):
+    """Takes more rows than a record's."""
+
+    row_name = "異動者"
+
+    def value_from_datadict(self, data: Any, files: Any, name: str) -> list[Row]:
+        return [row for row in super().value_from_datadict(data, files, name) if "".join(row.values()).strip()]
+
+
+class MovesForm(StepForm):
+    """What is uploaded or pasted joins the rows, where it can be corrected. Once valid, it has `lines` and `plan`."""
+
+    on = date_field("異動の日", help_text="例：R9.4.1。現在の担当は前日で終了します。")
+    reason = textarea_field("理由", 2, help_text="例：令和9年4月1日付けの人事異動")
+    file = forms.FileField(
+        label="異動者の名簿のファイル",
+        required=False,
+        widget=forms.FileInput(attrs={"accept": ",".join(ACCEPTED), "data-limit": limits.MAX_BYTES}),
+        help_text="Excel、CSVなど。「職員番号」「氏名」「新所属」「新職名」などの見出しで列を判断します。",
+        error_messages={"empty": "ファイルが空です。"},
+    )
+    pasted = textarea_field(
+        "名簿の貼付け",
+        required=False,
+        strip=False,
+        validators=[text_up_to(500_000)],
+        help_text="ファイルの代わりに、見出しの行ごとコピーして貼り付けられます。",
+    )
+    skips_unknown = forms.BooleanField(label="登録のない職員の行を除外する", required=False)
+    rows = forms.Field(
+        label="異動者", required=False, widget=TableWidget(COLUMNS, blank_rows=BLANK_ROWS, most=MOST_ROWS)
+    )
+    seen = forms.CharField(required=False, max_length=64, widget=forms.HiddenInput)  # empty until the preview
+
+    optional_notes = {"rows": "ファイルも貼付けもない場合は必須"}
+
+    def __init__(self, *args: Any, actor: Actor, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.actor = actor
+        self.notes: list[str] = []
+        self.lines: list[StaffMoveLine] = []
+        self.plan: Plan | None = None
+
+    def clean(self) -> dict[str, Any]:
+        data, rows = self.cleaned_data, self._gathered()
+        on = data.get("on")
+        reader = LineReader(rows, on or timezone.localdate())
+        skips = bool(data.get("skips_unknown"))
+        if skips and (unknown := [row for row in rows if reader.is_unknown(row)]):
+            names = "、".join(row["name"] or row["number"] for row in unknown[:SHOWN_FAULTS])
+            self.notes.append(
+                f"登録のない職員の{len(unknown):,}行を除外しました：{names}{'ほか' * (len(unknown) > SHOWN_FAULTS)}"
+            )
+            if len(rows) > MOST_ROWS:  # else they stay on the page, where a mistyped one can be corrected
+                rows = [row for row in rows if not reader.is_unknown(row)]
+        if len(rows) > MOST_ROWS:
+            raise forms.ValidationError(
+                f"1つの表は{MOST_ROWS}行までです（現在{len(rows):,}行）。"
+                "「登録のない職員の行を除外する」にチェックを入れるか、表を分けて、もう一度読み込んでください。"
+            )
+        self._show(rows)
+        if not rows and not {"file", "pasted"} & self.errors.keys():
+            self.add_error("rows", "異動者を入力するか、名簿のファイルを選択してください。")
+        if rows and on:
+            self.lines = reader.read(rows, skips_unknown=skips)
+            self.notes += reader.notes
+            plan = Plan(self.lines, on, actor=self.actor)
+            faults = reader.faults or plan.faults or ([] if plan.details else [NOTHING_MOVES])
+            for fault in faults[:SHOWN_FAULTS]:
+                self.add_error("rows", fault)
+            if len(faults) > SHOWN_FAULTS:
+                self.add_error("rows", f"ほかに{len(faults) - SHOWN_FAULTS:,}行の誤りがあります。")
+            self.plan = plan
+        return data
+
+    def _gathered(self) -> list[Row]:
+        """The typed rows, and behind them those of the text and of the file."""
+        data = self.cleaned_data
+        rows = list(data.get("rows") or [])
+        if rows and personnel_lists.is_header(list(rows[0].values())):
+            text = "\n".join("\t".join(row.values()) for row in rows)
+            rows = self._read("rows", lambda: personnel_lists.read_pasted(text)) or rows
+        if data.get("pasted", "").strip():
+            rows += self._read("pasted", lambda: personnel_lists.read_pasted(data["pasted"]))
+        if upload := data.get("file"):
+            rows += self._read("file", lambda: _read_upload(upload))
+        return rows
+
+    def _read(self, field: str, read: Callable[[], tuple[list[Row], list[str]]]) -> list[Row]:
+        try:
+            rows, notes = read()
+        except TableError as refusal:
+            self.add_error(field, str(refusal))
+            return []
+        if not rows:
+            self.add_error(field, "見出しの下に、異動者の行がありません。")
+        self.notes += notes[:SHOWN_FAULTS]
+        return rows
+
+    def _show(self, rows: list[Row]) -> None:
+        """From here on the page holds the rows, so that nothing is read twice."""
+        sent: Any = self.data
+        self.data = sent = sent.copy()
+        for column in COLUMNS:
+            sent.setlist(f"rows.{column.name}", [row[column.name] for row in rows])
+        if "pasted" not in self.errors:
+            sent["pasted"] = ""
+
+
+def _read_upload(upload: Any) -> tuple[list[Row], list[str]]:
+    limits.check_size(upload.size)
+    return personnel_lists.read_file(upload.name, upload.read())

@@ -1,0 +1,272 @@
+"""A desk: the page of a case, with the form of its next step in place. Its papers are approved and issued there.
+
+A step is declared once, as the `FormStep` of its route. Its own page and the desk both take its row, form and service
+from there. An app says which steps a case has, and which of them it shows in another form.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
+from typing import Any, ClassVar, NamedTuple, TypeGuard
+from urllib.parse import urlencode
+
+from django.contrib import messages
+from django.db import connection
+from django.db.models import Model
+from django.http import HttpResponse
+from django.shortcuts import render
+from django.template.loader import render_to_string
+from django.urls import reverse
+
+from nerima_core.common import submitted_input
+from nerima_core.dispatches.kinds import PaperKind
+from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.dispatches.papers import PaperStatus
+from nerima_core.dispatches.services.locks import noted
+from nerima_core.dispatches.views.actions import DISPATCHES
+from nerima_core.history.errors import StalePage
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.web.error_handling import errors_to_message
+from nerima_core.web.routes import Route
+from nerima_core.web.service_views import FormStep
+from nerima_core.web.steps import Button, Step, StepLink, current_step
+
+_NAMING = ("about", "kind", "law")  # the fields of a button that say which paper it drafts
+CHANGE = "change"  # in the desk's query: a paper's form, also where the paper is ready for its 決裁 or issue
+EVENT = "event"  # in the desk's query: the URL of the form for what has ended a wait
+_MOVED_ON = "画面を開いた後に、内容または手順が変わりました。保存していません。現在の手順を確認してください。"
+
+
+class OtherAction(NamedTuple):
+    """A line of 「事情が変わったとき」: what has happened in the clerk's words, and the term for it.
+
+    `when` says whether the case's progress allows it. For a route that takes a row it gives the rows, a link each.
+    """
+
+    action: str
+    sentence: str
+    term: str
+    when: Callable[[Any], bool | Iterable[Model]] = lambda now: True
+    query: str = ""
+
+
+@dataclass
+class Desk[Paper: Any]:
+    """For one request. `may`: the user's actions on `case`; `advance_route`: where its forms post.
+
+    `parameter` of the query asks for one of the `papers`: also after its issue, with `offers_issued`.
+    """
+
+    request: SignedInRequest
+    case: Any
+    may: Collection[str]
+    papers: Sequence[Paper] = ()
+    may_issue: bool = False
+
+    advance_route: ClassVar[str]
+    template_name: ClassVar[str]
+    kind: ClassVar[PaperKind]
+    parameter: ClassVar[str]
+    offers_issued: ClassVar[bool] = False
+    link_to: ClassVar[Any]  # gives the name and the URL of a bend's row
+
+    def get_steps(self) -> list[Step]:
+        raise NotImplementedError
+
+    def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
+        """`shown`: the context of the next step's form; empty where that step keeps its button."""
+        raise NotImplementedError
+
+    def form_step(self, step: Step, button: Button) -> FormStep | None:
+        """What stands in place of the next step's button."""
+        return None if button.post else self.step_at(button.url)
+
+    def step_at(self, url: str, kind: type[FormStep] | None = None, **attributes: object) -> FormStep | None:
+        """The step of a route, or `kind` in its place; None where the route has no form."""
+        route = Route.of(url)
+        kind = kind or getattr(route.match.func, "view_class", None)
+        if kind is None or not issubclass(kind, FormStep):
+            return None
+        attributes |= getattr(route.match.func, "view_initkwargs", {})
+        return kind(request=self.request, route=route, kwargs=route.match.kwargs, **attributes)
+
+    def key_of(self, button: Button) -> str:
+        """By which a POST names the step that its page showed."""
+        return " ".join([button.url, *(str(button.fields[name]) for name in _NAMING if name in button.fields)])
+
+    @cached_property
+    def query(self) -> dict[str, str]:
+        """What the form's URL carries on."""
+        return {name: str(text) for name, text in self.request.GET.items() if name != "tab"}
+
+    @cached_property
+    def asked(self) -> Paper | None:
+        return next((one for one in self.papers if str(one.pk) == self.request.GET.get(self.parameter)), None)
+
+    @cached_property
+    def waiting(self) -> list[Dispatch]:
+        """All that the user has to approve, of whichever case."""
+        if not rules.may(self.request.user, "approve_dispatch"):
+            return []
+        rows = DISPATCHES.to_approve().exclude(requested_by=self.request.user).order_by("pk")
+        permitted = rules.permitted(rows, self.request.user, "approve_dispatch")
+        return [noted(dispatch) if dispatch.status == Status.DRAFT else dispatch for dispatch in permitted]
+
+    def with_paper(self, steps: list[Step]) -> list[Step] | None:
+        """With the approval that waits for the user, or the draft that a link has led to, as the next step."""
+        own = {(self.kind.code, one.pk): one for one in ([self.asked] if self.asked else self.papers)}
+        if one := next((one for one in self.waiting if (one.kind, one.row) in own), None):
+            paper, button = own[one.kind, one.row], Button("決裁", reverse("approve_dispatch", args=[one.pk]))
+        elif self.may_issue and self.asked and self.asked.status == PaperStatus.DRAFT:
+            paper, button = self.asked, Button("発出", self.issue_url(self.asked))
+        elif self._is_to_send(self.asked):
+            paper = self.asked
+            button = Button("送付を登録", reverse("record_sending", args=[paper.dispatch_key]))
+        else:
+            return None
+        step = next((one for one in steps if one.is_open and one.paper == paper), None)
+        return leading(steps, step or Step(paper.get_kind_display(), paper=paper), button)
+
+    def _is_to_send(self, paper: Paper | None) -> TypeGuard[Paper]:
+        return paper is not None and paper.stage == Status.ISSUED and rules.may(self.request.user, "record_sending")
+
+    def _approval_step(self, button: Button) -> FormStep | None:
+        waiting = (one for one in self.waiting if reverse("approve_dispatch", args=[one.pk]) == button.url)
+        return next((self.step_at(button.url, object=one) for one in waiting), None)
+
+    def issue_url(self, paper: Paper) -> str:
+        return reverse(self.kind.action, args=[self.case.pk, paper.pk])
+
+    def paper_url(self, paper: Paper) -> str:
+        return f"{self.case.get_absolute_url()}?{self.parameter}={paper.pk}"
+
+    def _url_after(self, step: Step) -> str:
+        """An unsent paper, or a draft that was asked for, stays open for its writer; an approver goes on."""
+        if _is_draft(step) and self.may_issue:
+            paper = self.kind.get(step.paper.pk)
+            if paper.status == PaperStatus.DRAFT:
+                stays_open = self.asked is not None
+            else:
+                stays_open = self.offers_issued or paper.stage == Status.ISSUED
+            if stays_open:
+                return self.paper_url(paper)
+        return str(self.case.get_absolute_url())
+
+    def _listed(self, step: Step) -> Step:
+        """The button of a later step's draft opens it here."""
+        if step.wait and step.is_open:
+            return self._with_events_in_place(step)
+        if step.button and _is_draft(step):
+            return replace(step, button=Button(step.button.label, self.paper_url(step.paper)))
+        return step
+
+    def _event_url(self, url: str) -> str:
+        if self.is_standby or self.step_at(url) is None:
+            return url
+        return f"{self.case.get_absolute_url()}?{urlencode({EVENT: url}, safe='/')}"
+
+    def _with_events_in_place(self, step: Step) -> Step:
+        if step.wait is None:
+            return step
+        button = step.button
+        if button and not button.post:
+            button = replace(button, url=self._event_url(button.url))
+        events = [StepLink(event.label, self._event_url(event.url)) for event in step.wait.events]
+        return replace(step, button=button, wait=replace(step.wait, events=events))
+
+    def _with_event(self, steps: list[Step]) -> list[Step]:
+        """Put the event that the user has chosen in the place of its wait, as the next step."""
+        url = self.query.get(EVENT)
+        for step in steps:
+            if step.wait is None or not step.is_open:
+                continue
+            offered = [(event.label, Button(event.label, event.url)) for event in step.wait.events]
+            if step.button:
+                offered.append((step.title, step.button))
+            for title, button in offered:
+                if button.url == url:
+                    opened = replace(step, title=title, wait=None)
+                    return leading([opened if other is step else other for other in steps], opened, button)
+        self.query.pop(EVENT, None)
+        return steps
+
+    @property
+    def is_standby(self) -> bool:
+        """There no look can be logged, and no form be saved."""
+        return bool(getattr(connection, "is_read_only", False))
+
+    def bends(self, table: Sequence[OtherAction], progress: object) -> Iterator[tuple[str, str, str]]:
+        """Sentence, term and URL of each that the user can take now."""
+        for action, sentence, term, when, query in table:
+            rows = action in self.may and when(progress)
+            if rows is True:
+                yield sentence, term, reverse(action, args=[self.case.pk]) + query
+            for name, url in () if isinstance(rows, bool) else (self.link_to(action, row) for row in rows):
+                yield sentence, f"{term}（{name}）", url + query
+
+    def respond(self) -> HttpResponse:
+        """303 once the step is taken, which htmx follows in place; 409 where it is no longer the next."""
+        request = self.request
+        steps = self._with_event(self.get_steps())
+        shown: dict[str, Any] | None = {}
+        if (now := current_step(steps)) and now.button and now.wait is None and not self.is_standby:
+            key = self.query["step"] = self.key_of(now.button)
+            with errors_to_message(request):  # a form that cannot be made must not hide the case
+                is_same = request.method != "POST" or request.GET.get("step") == key
+                if is_same and (step := self._approval_step(now.button) or self.form_step(now, now.button)):
+                    shown = step.new_sections.run(partial(self._work, step), lambda left: left is None)
+                    if shown is None:
+                        return HttpResponse(status=303, headers={"Location": step.desk_url or self._url_after(now)})
+        shown, status, typed = shown or {}, 200, []
+        if request.method == "POST" and not shown:
+            messages.error(request, _MOVED_ON)
+            if not (typed := submitted_input.typed_in(request.POST) if submitted_input.FIELD in request.POST else []):
+                return HttpResponse(status=303, headers={"Location": self.case.get_absolute_url()})
+        if typed or shown.get("stale_page"):
+            status = 422 if request.headers.get("HX-Request") else 409  # htmx would not show a 409
+        elif self._is_final:
+            status = 422
+        present = now and self._with_events_in_place(replace(now, body=shown.get("body", "")))
+        steps = [present if present and listed is now else self._listed(listed) for listed in steps]
+        context = {"may": self.may, "steps": steps, "typed": typed} | self.page_context(steps, shown)
+        return render(request, self.template_name, context, status=status)
+
+    @property
+    def _is_final(self) -> bool:
+        return self.request.method == "POST" and "preview" not in self.request.POST
+
+    def _work(self, step: FormStep) -> dict[str, Any] | None:
+        """None once the step is taken; else its form's context, with the form as `body`."""
+        step.object = step.object or step.get_object()
+        try:
+            step.prepare()
+        except StalePage as stale:
+            step.stale = stale
+        form = None if step.stale else step.get_form()
+        if form is not None and self._is_final and step.validate(form):
+            with step.refusals_in(form):
+                step.finish(step.take(form))
+                return None
+        form = step.renewed_form() if step.stale else form
+        query = urlencode(self.query, safe="/")
+        posts_to = f"{reverse(self.advance_route, args=[self.case.pk])}?{query}"
+        context = step.get_context_data(form=form, stale_page=step.stale, inline=posts_to, route=step.route)
+        if EVENT in self.query:
+            context["wait_url"] = self.case.get_absolute_url()
+        if not self._is_final:  # what is not typed yet is no error
+            context["form"].errors.clear()
+        return context | {"body": render_to_string(step.template_name, context, self.request)}
+
+
+def _is_draft(step: Step) -> bool:
+    return bool(step.paper and step.paper.status == PaperStatus.DRAFT)
+
+
+def leading(steps: list[Step], step: Step, button: Button) -> list[Step]:
+    """With `step`, which may be a new one, as the only next step."""
+    first = replace(step, button=button, optional=False)
+    led = [first if one is step else replace(one, optional=True) for one in steps]
+    if step not in steps:
+        led.insert(next((at for at, one in enumerate(steps) if one.is_open), len(steps)), first)
+    return led

@@ -1,0 +1,49 @@
+"""A paper and its Dispatch under lock, as every step begins."""
+
+from typing import Any
+
+from nerima_core.common.request_cache import remember, request_cached
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.kinds import Options, PaperKind
+from nerima_core.dispatches.models import Dispatch, Status
+from nerima_core.history.write_context import Actor
+from nerima_core.organization import rules
+
+
+def locked(dispatch: Dispatch, actor: Actor, action: str) -> tuple[Dispatch, Any]:
+    """Both as they stand; the paper is locked first, as by its own services. Raises NotPermitted."""
+    row = kinds.of(dispatch).lock(dispatch.row)
+    dispatch = Dispatch.objects.select_for_update().get(pk=dispatch.pk)
+    rules.require(actor, action, dispatch)
+    return dispatch, row
+
+
+def dispatch_for_draft(kind: PaperKind, row: Any) -> Dispatch:
+    """That of a paper which is yet to go out; unsaved where nothing was noted about it."""
+    return _of_draft(kind.code, kind.key_of(row))
+
+
+def noted(draft: Dispatch) -> Dispatch:
+    """A page that has read it does not read it again for `dispatch_for_draft`."""
+    remember(_of_draft, draft, draft.kind, draft.row)
+    return draft
+
+
+@request_cached
+def _of_draft(code: str, key: int) -> Dispatch:
+    found: Dispatch | None = Dispatch.objects.of(code, key).filter(status=Status.DRAFT).select_related("key").first()
+    return found or Dispatch(kind=code, row=key)
+
+
+def describe(dispatch: Dispatch, row: Any, options: Options) -> None:
+    """Take over what the paper says of itself now."""
+    about = kinds.of(dispatch).describe(row, options)
+    dispatch.title, dispatch.organ, dispatch.paper_day = about.title[:300], about.organ, about.day
+    dispatch.case, dispatch.key = about.case, about.key
+    dispatch.number, dispatch.private_number = ("", about.number) if about.is_number_private else (about.number, "")
+
+
+def save(dispatch: Dispatch, actor: Actor, action: str, reason: str = "") -> Dispatch:
+    """Raises ValidationError."""
+    dispatch.clean_fields()
+    return dispatch.save_as(actor, action=action, reason=reason)

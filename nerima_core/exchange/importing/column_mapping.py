@@ -1,0 +1,183 @@
+"""Which column of a register a file's heading means."""
+
+import difflib
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cache, lru_cache
+
+from nerima_core.common.text import name_key
+from nerima_core.exchange.columns import Column
+from nerima_core.exchange.importing.synonyms import gist
+from nerima_core.exchange.rows import ASIDE, SUGGESTED, SourceColumn
+
+CHOSEN, EXACT, SYNONYM, GUESSED, SERIAL = "chosen", "exact", "synonym", "guessed", "serial"
+ALIKE = "alike"  # a heading of the register in other words
+# verdict → its words, look and icon as a chip
+VERDICTS = {
+    CHOSEN: ("指定", "ok", "check"),
+    EXACT: ("一致", "ok", "check"),
+    SYNONYM: ("一致", "ok", "check"),
+    ALIKE: ("類似", "ok", "check"),
+    SUGGESTED: ("推定", "warn", "alert"),
+    GUESSED: ("推定", "warn", "alert"),
+    SERIAL: ("連番", "", ""),
+    ASIDE: ("対応なし", "", ""),
+}
+_RANKS = [CHOSEN, EXACT, SYNONYM, ALIKE, GUESSED]
+LONGEST = 120  # characters; what is longer is a value
+_LONGEST_ALIKE = 30
+_SPELLINGS = {"及ビ": "オヨビ", "又ハ": "マタハ", "政令": "令", "年月日": "日", "取リ扱ウ": "取扱", "取扱イ": "取扱"}
+_ORNAMENTS = re.compile(
+    r"^\(?\d{1,2}(?:[).](?=\D)|(?=[^\d年月日号.]))|^[【\[・■●◆○*※]|※.*|\((?:必須|任意|注\d*|\*\d*)\)|[】\]、,・:*.ノ]"
+)
+_BRACKETS = re.compile(r"\([^()]*\)$")
+_SCALE = re.compile(r"\((?:単位)?[百千万][^()]?\)$")
+_SERIALS = {"no", "番号", "連番", "通番", "項番", "通シ番号", "整理番号", "順番", "#", "項"}
+_HOLDS, _USES = re.compile("保有|提供(?!先|を受)|させる|収集"), re.compile("利用|申請|依頼|提供先|を受")
+_SENSITIVE = re.compile("要配慮|要注意|センシティブ|機微|病歴|障害|信条|犯罪|人種|社会的身分|診療|健康診断")
+
+
+@lru_cache(maxsize=4096)
+def heading_key(text: str) -> str:
+    """Headings that differ in width, blanks, numbering, footnotes, の and 及び/および have the same key."""
+    key = name_key(re.sub(r"^\d{1,2}\s+(?=\D)", "", text))
+    for spelling, usual in _SPELLINGS.items():
+        key = key.replace(spelling, usual)
+    return _ORNAMENTS.sub("", key)
+
+
+def is_scaled(heading: str) -> bool:
+    """Whether a heading says that its figures are in hundreds or thousands."""
+    return bool(_SCALE.search(heading_key(heading)))
+
+
+def looks_sensitive(heading: str) -> bool:
+    """Whether a heading speaks of 要配慮個人情報."""
+    return bool(_SENSITIVE.search(heading))
+
+
+class Headings:
+    """The headings of one register, with those that the user has matched."""
+
+    def __init__(self, columns: Sequence[Column], chosen: Mapping[str, str]) -> None:
+        self.columns = {column.label: column for column in columns}
+        self.required = {column.label for column in columns if column.required}
+        self.ignored = {column.label for column in columns if column.readonly}
+        self.known = {heading_key(word): (one.label, ALIKE) for one in columns for word in one.fallbacks}
+        self.known |= {heading_key(word): (one.label, SYNONYM) for one in columns for word in one.also}
+        self.known |= {heading_key(label): (label, EXACT) for label in self.columns}
+        labels = defaultdict(set)
+        for key, (label, _) in self.known.items():
+            labels[gist(key)].add(label)
+        self.alike = {key: same.pop() for key, same in labels.items() if len(same) == 1 and key}
+        self._nearest = cache(self._find_nearest)  # a header may stand again on each printed page
+        self.chosen = {}
+        for heading, label in chosen.items():
+            if not label or label in self.columns:
+                self.chosen[name_key(heading)] = label
+            elif heading_key(label) in self.known:  # a custom field that was renamed since the choice
+                self.chosen[name_key(heading)] = self.known[heading_key(label)][0]
+
+    def label_of(self, text: str) -> str:
+        """The register's heading that one cell means; empty for none."""
+        return self.find((text,))[0]
+
+    def find(self, parts: Sequence[str], suffix: str = "") -> tuple[str, str]:
+        """The register's heading and the verdict, for a heading of one or more rows."""
+        if not parts or max(map(len, parts)) > LONGEST:
+            return "", ASIDE
+        for text in ("／".join(parts), parts[-1]):
+            if self.chosen and (key := name_key(text + suffix)) in self.chosen:
+                return self.chosen[key], CHOSEN
+        if parts[-1] in self.columns and len(parts) == 1:
+            return parts[-1], EXACT
+        keys = [heading_key(part) for part in parts]
+        together = ["".join(keys), "".join(reversed(keys))]
+        # 「開示請求等を受理する組織／名称」 is the organisation's name, and not the file's.
+        alone = [key for key in reversed(keys) if self.known.get(key, ("", ""))[1] == EXACT]
+        alone += keys[::-1]
+        if _SCALE.search(keys[-1]):
+            return "", ASIDE  # its figures would be read a thousand times too small
+        tried = dict.fromkeys((*together, *alone, *(_BRACKETS.sub("", key) for key in alone)))
+        for key in tried:
+            if key in self.known:
+                return self.known[key]
+        if keys[-1] in _SERIALS:
+            return "", SERIAL
+        label = next(filter(None, (self._find_alike(key) for key in tried if len(key) < _LONGEST_ALIKE)), "")
+        return label, ALIKE if label else ASIDE
+
+    def _find_alike(self, key: str) -> str:
+        named = self.known.get(key.removesuffix("名称").removesuffix("名"))
+        return named[0] if named else self.alike.get(gist(key), "")
+
+    def label_by_values(self, texts: Sequence[str]) -> str:
+        """The register's heading for a column without one, where its values leave no doubt, as years do."""
+        telling = [(label, one.widget.pattern) for label, one in self.columns.items() if one.widget.pattern]
+        return next((label for label, pattern in telling if texts and all(map(pattern.fullmatch, texts))), "")
+
+    def label_by_both(self, heading: str, texts: Sequence[str]) -> str:
+        """The register's heading for one that says too little by itself, as 「対象」 does, where all values agree."""
+        for label, column in self.columns.items():
+            if column.hint and column.hint[0].search(heading) and texts and all(map(column.hint[1].fullmatch, texts)):
+                return label
+        return ""
+
+    def score(self, headings: Iterable[Sequence[str]]) -> int:
+        """How many of the register's columns they name."""
+        return len({self.find(parts)[0] for parts in headings} - {""})
+
+    def match(self, sources: Sequence[SourceColumn]) -> None:
+        """Set the target and verdict of each."""
+        rivals: dict[str, list[SourceColumn]] = defaultdict(list)
+        for source in sources:
+            source.target, source.verdict = self.find(source.parts, source.suffix)
+            source.suggestion, source.is_ignored = "", source.target in self.ignored
+            rivals[source.target].append(source)
+        for label, same in list(rivals.items()):
+            if label and (other := self.columns[label].counterpart) and other not in rivals and len(same) == 2:
+                rivals[other] = _split(same, other)
+            if label:
+                _settle(same)
+        free = [label for label, column in self.columns.items() if label not in rivals and not column.readonly]
+        for source in sources:
+            if (
+                source.verdict == ASIDE
+                and not is_scaled(source.heading)
+                and (label := self._nearest(source.heading, tuple(free)))
+            ):
+                source.suggestion, source.verdict = label, SUGGESTED
+                free.remove(label)
+
+    def twice(self, sources: Sequence[SourceColumn]) -> list[str]:
+        """What is wrong where a heading of the register stands again, and nobody has said which column holds."""
+        counts = Counter((one.parts, one.target) for one in sources if one.target and one.verdict != CHOSEN)
+        words = "見出し「{}」が{}列あります。取り込まない列を除外してください。"
+        return [words.format("／".join(parts), count) for (parts, _), count in counts.items() if count > 1]
+
+    def _find_nearest(self, heading: str, free: Sequence[str]) -> str:
+        keys = {key: label for key, (label, _) in self.known.items() if label in free and label != "管理番号"}
+        close = difflib.get_close_matches(heading_key(heading), keys, n=1, cutoff=0.7)
+        return keys[close[0]] if close else ""
+
+
+def _split(pair: list[SourceColumn], other: str) -> list[SourceColumn]:
+    """Of two departments or businesses one uses and one holds. Takes the holder out; a guess where no heading says."""
+    free = [source for source in pair if source.verdict != CHOSEN]
+    holders = [source for source in free if _HOLDS.search(source.heading)]
+    holders = holders or [source for source in free if not _USES.search(source.heading)]
+    if not holders or (pair[0].parts[0] == pair[1].parts[0] and len(holders) > 1 and pair[0].parts != pair[1].parts):
+        return []  # as 部 and 課 under one heading
+    holder = holders[-1]
+    holder.target, holder.verdict = other, SYNONYM if len(holders) == 1 else GUESSED
+    pair[:] = [source for source in pair if source is not holder]
+    return [holder]
+
+
+def _settle(rivals: list[SourceColumn]) -> None:
+    """Of several columns for one target the best is taken, with those under the same upper heading or chosen too."""
+    best = min(rivals, key=lambda source: _RANKS.index(source.verdict))
+    for source in rivals:
+        if source is not best and source.verdict != CHOSEN and source.parts[0] != best.parts[0]:
+            source.target, source.verdict = "", ASIDE

@@ -1,0 +1,49 @@
+"""一覧 or 単票: what a sheet is, where too few of its headings are known to tell."""
+
+from collections import Counter
+from collections.abc import Sequence
+from statistics import mean
+
+from nerima_core.common.tables.sheets import SheetRow
+from nerima_core.exchange.importing.column_mapping import ASIDE, Headings
+from nerima_core.exchange.importing.header_detection import FIRST_ROWS, Header
+from nerima_core.exchange.importing.single_record_sheets import cells_of
+from nerima_core.exchange.questions import Question
+
+TOPIC = "shape"
+_ASKED = "表の形を見出しから判定できないため、{}として読みました。表の形を選択してください。"
+FORM = Question("", _ASKED.format("単票（見出しが左）"), is_risky=True, topic=TOPIC)
+LIST = Question("", _ASKED.format("一覧（見出しが上）"), is_risky=True, topic=TOPIC)
+LIKELY_LIST = Question("", LIST.message, topic=TOPIC)
+
+
+def doubt(rows: Sequence[SheetRow], header: Header, headings: Headings) -> Question | None:
+    """The question with its guess, if the cell beside each known heading could be that heading's value."""
+    top = cells_of(rows[header.start])
+    known = [headings.find((text,))[1] != ASIDE for _, text in top]
+    others = [cells for row in rows[: FIRST_ROWS * 2] if len(cells := cells_of(row)) > 1 and cells != top]
+    if header.score > 2 or len(top) < 2 or not others or any(map(min, known, [*known[1:], True], strict=False)):
+        return None
+    below = [dict(cells) for cells in others]
+    for index, (at, text) in enumerate(top):
+        # A 単票 has values in every second column, and two of them may be alike by chance.
+        if _is_column(text, [cells[at] for cells in below if at in cells], least=2 + index % 2):
+            return None
+    across = mean(_weight(text) for _, text in top[1:])
+    down = mean(_weight(cells[0][1]) for cells in others)
+    return FORM if across > down and known[0] else LIKELY_LIST if across * 2 <= down else LIST
+
+
+def _is_column(heading: str, texts: Sequence[str], *, least: int) -> bool:
+    """Whether the texts are values of one kind: most have figures, or end alike."""
+    count = max(Counter(map(_kind, texts)).values(), default=0)
+    return count >= max(least, len(texts) * 0.7) and _kind(heading) != "0"
+
+
+def _kind(text: str) -> str:
+    return "0" if any(map(str.isdigit, text)) else text[-1]
+
+
+def _weight(text: str) -> int:
+    """Headings are shorter than values, and have no figures."""
+    return len(text) * (2 if _kind(text) == "0" else 1)

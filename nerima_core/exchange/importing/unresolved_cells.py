@@ -1,0 +1,208 @@
+"""The questions of an import, alike ones together, each with the answers that the review page offers."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from nerima_core.exchange.drafts import Draft
+from nerima_core.exchange.importing import report, sheet_type
+from nerima_core.exchange.importing.cell_markings import Layout
+from nerima_core.exchange.importing.cell_outcomes import CellOutcome, Fates, Spot
+from nerima_core.exchange.importing.entries import OpenCells
+from nerima_core.exchange.importing.operations import Operation, OperationKind, Range
+from nerima_core.exchange.importing.workbook_reader import OUTSIDE, ParsedImport
+from nerima_core.exchange.options import LeftOut, Options
+from nerima_core.exchange.questions import Question, wording
+from nerima_core.exchange.rows import RowLocation
+
+LISTED = 30  # questions on the page; the next come as these are answered
+PLACES = 5  # named for one question
+MOST_RANGES = 50  # that one answer operates on
+PROPOSALS = 30
+ACCEPT = "accept"
+MOST_CHOICES = 200  # beside a question; 値の対応 has all
+MISSING = "ファイルに列がありません。該当する列の取込先を選択するか、値を入力してください。"
+_SHAPES = (
+    ("list", "一覧（1行が1件）"),
+    (OperationKind.FORM, "単票（1枚が1件）"),
+    (OperationKind.SWAP, "横の一覧（1列が1件）"),
+)
+_DONE = {
+    OperationKind.HEADING: "見出しとしました。",
+    OperationKind.CARRY: "空欄に上の値を引き継ぎました。",
+    OperationKind.CONTINUE: "前の行の続きとしました。",
+    OperationKind.SWAP: "行と列を入れ替えました。",
+}
+
+
+def of_draft(draft: Draft) -> list[Question]:
+    """What a row asks: a cell that cannot be read is open too."""
+    asked = {(question.column, question.message) for question in draft.questions}
+    faults = [fault for fault in draft.faults if fault.column and (fault.column, fault.message) not in asked]
+    unknown = {one.column: one.value for one in draft.unknown}
+    topics = (wording(one.message) + unknown.get(one.column, "" if one.value else "\n") for one in faults)
+    return [*draft.questions, *(Question(one.column, one.message, True, next(topics)) for one in faults)]
+
+
+def as_json(
+    found: ParsedImport, drafts: Sequence[Draft], fates: Fates, options: Options, missing: Sequence[str] = ()
+) -> dict[str, Any]:
+    """For the review page: the questions, the sheets with the numbers of their fates, and what the reader did."""
+    groups = _Groups(found, fates)
+    if doubted := [one for one in found.loose if one.question.topic == sheet_type.TOPIC]:
+        groups.add_shape(doubted)  # all else follows from its answer
+    else:
+        for question in report.column_questions(found, options):
+            groups.add_column(question)
+        for label in missing:
+            groups.add_missing(label)
+        for draft in drafts:
+            groups.add_draft(draft)
+        for cells in found.loose:
+            groups.add_cells(cells)
+    sheets = [
+        {
+            "name": layout.name,
+            "counts": [counts[fate] for fate in CellOutcome.values],
+            "why": layout.why and layout.why.label,
+        }
+        for layout, counts in zip(found.layouts, fates.counts, strict=True)
+    ]
+    proposals = [one for layout in found.layouts for one in _proposals(layout)]
+    return {
+        "questions": list(groups.listed.values()),
+        "question_count": len(groups.keys),
+        "grid": sheets,
+        "proposals": proposals[:PROPOSALS],
+        "proposal_count": len(proposals),
+        "targets": {heading: [source.target, source.is_undecided] for heading, source in found.sources.items()},
+    }
+
+
+class _Groups:
+    """`listed`: key → a question as the page shows it. Its `answers` are name → [label, operations]."""
+
+    def __init__(self, found: ParsedImport, fates: Fates) -> None:
+        self.found, self.fates = found, fates
+        self.sheets = {layout.name: index for index, layout in enumerate(found.layouts)}
+        self.open = {(one.place, one.question.key): one for one in found.open}
+        self.keys: set[str] = set()
+        self.listed: dict[str, dict[str, Any]] = {}
+
+    def _group(
+        self, question: Question, place: RowLocation, spot: Spot | None, row: int = 0, **more: Any
+    ) -> dict[str, Any] | None:
+        key = question.key
+        self.keys.add("columns" if "heading" in more else key)
+        if key not in self.listed and len(self.listed) >= LISTED:
+            return None
+        fresh = {"key": key, "column": question.column, "message": question.message, "count": 0, "places": []}
+        group = self.listed.setdefault(key, fresh | {"answers": {}, "others": [], "lasting": []} | more)
+        group["count"] += 1
+        if len(group["others"]) < MOST_RANGES and question.message not in (group["message"], *group["others"]):
+            group["others"].append(question.message)
+        if len(group["lasting"]) < MOST_RANGES and question.lasting_key not in ("", *group["lasting"]):
+            group["lasting"].append(question.lasting_key)
+        if len(group["places"]) < PLACES and (spot or place.number or place.sheet):
+            first = spot or next(iter(self.fates.spots.get(place, {}).values()), None)
+            sheet = first.sheet if first else self.sheets.get(place.sheet, 0)
+            row = row or (first.row if first else place.number)
+            name = self.found.layouts[sheet].name
+            label = f"{name} {spot or (f'{row}行目' if row else '')}".strip()
+            where = {"label": label, "sheet": sheet, "row": row, "range": str(spot or row or "")}
+            group["places"].append(where | {"page": self.fates.pages.get(place)})
+        return group
+
+    def add_draft(self, draft: Draft) -> None:
+        record, asked = draft.record, {question.message for question in draft.questions}
+        of_the_row = [
+            Question("", one.message, True) for one in draft.faults if not one.column and one.message not in asked
+        ]
+        for question in (*of_draft(draft), *of_the_row):
+            spot = self.fates.spots.get(record.place, {}).get(question.column)
+            cells = self.open.get((record.place, question.key))
+            row = cells.range.top if cells and cells.range and cells.range.has_whole_rows else 0
+            group = self._group(question, record.place, spot, row, line=int(draft.line))
+            if group is None:
+                continue
+            whole = OpenCells(question, record.place, Range(*record.extent), (OperationKind.LEAVE,))
+            if question.choices:
+                group |= {"value": question.value, "choices": list(question.choices)}
+            elif cells or question.may_leave or (not question.column and any(record.extent) and question in of_the_row):
+                _offer(group, cells or whole)
+            elif question not in draft.questions or (question.is_risky and draft.unknown):
+                self._offer_value(group, draft, question.column)
+            if question in draft.questions and not question.choices:
+                group["answers"][ACCEPT] = ["1件として扱う" if cells and question.is_risky else "このままにする", []]
+
+    def _offer_value(self, group: dict[str, Any], draft: Draft, label: str) -> None:
+        """For a cell that is wrong: what an unknown value may mean; for an empty one, a value or the one above."""
+        unknown = next((one for one in draft.unknown if one.column == label), None)
+        if unknown and group["count"] == 1:
+            near = report.nearest(unknown.value, unknown.choices)
+            group |= {"value": unknown.value, "choices": [*dict.fromkeys([*near, *unknown.choices])][:MOST_CHOICES]}
+        elif label and not unknown and not draft.record.cells.get(label):
+            group["is_empty"] = True
+            letters = [one.letter for one in self.found.sources.values() if one.target == label and one.letter]
+            if letters and draft.record is not self.found.records[0]:
+                carry = Operation(OperationKind.CARRY, Range.parse(letters[-1]), draft.record.place.sheet)
+                group["answers"][OperationKind.CARRY] = [OperationKind.CARRY.label, [carry.as_json()]]
+
+    def add_shape(self, doubted: Sequence[OpenCells]) -> None:
+        """Where every sheet is in doubt, the answer names none, and so holds for the next files too."""
+        is_all = len(doubted) == sum(not layout.why for layout in self.found.layouts)
+        sheets = [""] if is_all else [one.place.sheet for one in doubted]
+        group = self._group(doubted[-1].question, RowLocation("", 0), None, is_shape=True) or {}
+        for name, label in _SHAPES:
+            said = (
+                Operation(name.replace("list", OperationKind.FORM), sheet=one, undoes=name == "list") for one in sheets
+            )
+            group["answers"][name] = [label, [one.as_json() for one in said]]
+
+    def add_missing(self, label: str) -> None:
+        if label not in {source.suggestion for source in self.found.sources.values()}:
+            self._group(Question(label, MISSING), RowLocation("", 0), None, is_empty=True, is_missing=True)
+
+    def add_column(self, question: Question) -> None:
+        spot, count = self.fates.unplaced.get(question.column, (None, 1))
+        source = self.found.sources[question.column]
+        what = question.column if question.column == OUTSIDE else f"列「{question.column}」"
+        words = f"{what}（{self.found.examples[question.column][0]}）"
+        words += question.message.partition("取り込みません。")[2] * (not source.suggestion)
+        if group := self._group(
+            question, RowLocation("", 0), spot, heading=question.column, suggestion=source.suggestion
+        ):
+            group |= {"count": count, "column": "", "message": words, "is_sensitive": report.SENSITIVE in words}
+
+    def add_cells(self, cells: OpenCells) -> None:
+        spot = cells.range and Spot(self.sheets[cells.place.sheet], cells.range.top, cells.range.left)
+        if group := self._group(cells.question, cells.place, spot):
+            _offer(group, cells)
+            if not group["answers"]:
+                group["answers"][ACCEPT] = [OperationKind.LEAVE.label, []]
+
+
+def _offer(group: dict[str, Any], cells: OpenCells) -> None:
+    """One answer is for all that are alike: by their likeness, else for each of the first."""
+    for kind in cells.kinds:
+        operations = group["answers"].setdefault(kind, [kind.label, []])[1]
+        if cells.like and group["count"] > 1:
+            operations[:] = [Operation(kind, sheet=cells.place.sheet, like=(cells.like,)).as_json()]
+        elif len(operations) < MOST_RANGES:
+            operations.append(Operation(kind, cells.range or Range(), cells.place.sheet).as_json())
+
+
+def _proposals(layout: Layout) -> list[dict[str, str]]:
+    """What the reader did by itself and the clerk has not undone; the items of a 単票 go without saying."""
+    if layout.why:
+        words = f"「{layout.name}」を除外しました（{layout.why.label}）。"
+        return [{"words": words, "kind": OperationKind.LEAVE, "range": "", "sheet": layout.name}]
+    found = []
+    for step, why, is_proposed in layout.steps:
+        rows, cells = layout.within(step.range), step.range
+        is_item = why == LeftOut.SERIAL or (cells[:2] == cells[2:] and step.kind != OperationKind.CARRY)
+        holds = step.kind == OperationKind.SWAP or (rows and layout.mask(step.kind, rows[0].number) & cells.mask)
+        if is_proposed and holds and not is_item:
+            done = _DONE.get(OperationKind(step.kind), f"除外しました（{why.label}）。")
+            words = f"{layout.name} {cells.words}：{done}".strip()
+            found.append({"words": words, "kind": step.kind, "range": str(cells), "sheet": layout.name})
+    return found

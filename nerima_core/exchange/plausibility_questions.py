@@ -1,0 +1,131 @@
+"""The questions about what rows would store (common.plausibility). What the register holds already raises none."""
+
+import math
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from datetime import date
+
+from nerima_core.common.plausibility.kinds import ValueKind, doubt
+from nerima_core.common.plausibility.near_duplicates import Twins
+from nerima_core.common.plausibility.outliers import outliers, stray_figures
+from nerima_core.common.text import name_key
+from nerima_core.common.values import counts, dates
+from nerima_core.common.values.names import without_contact
+from nerima_core.common.wareki import DateTextError
+from nerima_core.exchange.columns import Column
+from nerima_core.exchange.drafts import Draft, Unknown
+from nerima_core.exchange.questions import Question
+
+Asked = Iterator[tuple[Draft, Question]]
+ADVICE = "正しい値に修正するか、このままでよいか確認してください。"
+FAR = "「{text}」：この列のほかの値から大きく離れています。"
+EARLY = "「{text}」：古すぎる日付です。元号や年の誤りと思われます。"
+STRAY = "「{text}」：この列のほかの値と種類が違います。列のずれと思われます。"
+ERA_DAY = "「{text}」：Excelの日付の値として読みましたが、元号を省いた年月日とも読めます。"
+HEADING = "「{text}」：見出しと同じ文字です。"
+TWIN = "「{name}」は「{twin}」とよく似ています。同じものであれば値を修正し、別のものであればこのままにしてください。"
+_GAPS = {ValueKind.COUNT: 2, ValueKind.DATE: 25}  # powers of ten; years
+_EARLIEST = 1946  # before it lie S typed for R or H, and small numbers shown as days
+_ERA_DAY = re.compile(r"\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])")  # 30401 for R3.4.1
+_NUMBER = re.compile(counts.NUMBER)
+
+
+def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
+    """Each value by itself, and beside the others of its column."""
+    label, kind = column.label, column.kind
+    cells = [(draft, text) for draft in drafts if draft.record and (text := draft.record.cells.get(label))]
+    sizes = [_size(draft, column, text) for draft, text in cells] if kind in _GAPS else [None] * len(cells)
+    far = outliers([size for size in sizes if size is not None], _GAPS.get(kind, 0))
+    is_prose = kind in (ValueKind.NAME, ValueKind.TEXT) and label != "備考"  # which may hold anything
+    strays = stray_figures([text for _, text in cells]) if is_prose else set()
+    era_days = _era_days(draft.record.typed.get(label, "") for draft, _ in cells) if kind is ValueKind.DATE else set()
+    is_party = kind in (ValueKind.PERSON, ValueKind.ORGANISATION)
+    headings = {label, *(word for word in column.also if is_party or "名" in word)}  # 利用事務 may be a name
+    for (draft, text), size in zip(cells, sizes, strict=True):
+        if not is_stored(draft, label) or label in draft.record.corrected or label in draft.record.given:
+            continue
+        value = draft.values.get(column.attribute)
+        read = without_contact(text).value if kind is ValueKind.ORGANISATION else text
+        words = doubt(value if is_party and isinstance(value, str) else read.strip(), kind)
+        words = words or column.widget.doubt(text)
+        if not words and column.required and text in headings:
+            words = HEADING.format(text=text)
+        if not words and text in strays:
+            words = STRAY.format(text=text[:40])
+        if not words and draft.record.typed.get(label) in era_days:
+            words = ERA_DAY.format(text=draft.record.typed[label])
+        if not words and size in far and (kind is ValueKind.DATE or (size or 0) >= 3):  # a few persons are never odd
+            words = FAR.format(text=text[:40])
+        if not words and kind is ValueKind.DATE and size and size < _EARLIEST:
+            words = EARLY.format(text=text[:40])
+        if words:
+            yield draft, Question(label, words + ADVICE, is_risky=True, topic=words.rpartition("」：")[2])
+
+
+def _era_days(typed: Iterable[str]) -> set[str]:
+    """A column's date serials, if each may be a day of an era. One true serial in 27 looks so."""
+    serials = {text for text in typed if len(text) == 5 and text.isdecimal()}
+    return serials if all(map(_ERA_DAY.fullmatch, serials)) else set()
+
+
+def is_stored(draft: Draft, label: str) -> bool:
+    if draft.faults and any(fault.column == label for fault in draft.faults):
+        return False
+    return draft.is_new or label in draft.changed_labels
+
+
+def _size(draft: Draft, column: Column, text: str) -> float | None:
+    """A date's year, or the power of ten of a count."""
+    if column.kind is ValueKind.COUNT:
+        found = _NUMBER.search(counts.folded(text.split("｜")[:2][-1][:100]))
+        return math.log10(number) if found and (number := counts.number_of(found[0])) else None
+    value = draft.values.get(column.attribute)
+    if isinstance(value, str):
+        with suppress(DateTextError):
+            value = dates.read_date(value).value
+    day = getattr(value, "start", value)
+    return day.year if isinstance(day, date) else None
+
+
+def of_twins(
+    drafts: Sequence[Draft],
+    column: Column,
+    known: Iterable[str],
+    *,
+    key: Callable[[str], str] = name_key,
+    bare: Callable[[str], str] = name_key,
+    is_list: bool = True,
+) -> Asked:
+    """New names that are near twins of a `known` one, or of an earlier row's. One `key` is one name.
+
+    `is_list`: each row means another one, so two that the file both lists may well differ in one character.
+    """
+    stored = {key(name): name for name in known}
+    names = [(draft, name, key(name)) for draft in drafts if (name := draft.target(column.attribute))]
+    new = [(draft, name, own) for draft, name, own in names if is_stored(draft, column.label) and own not in stored]
+    listed = {own for _, _, own in names} if is_list and new else set()
+    twins, found = Twins(bare, of_persons=column.kind is ValueKind.PERSON), dict[str, str]()
+    for own, name in stored.items() if new else ():
+        twins.add(name, with_slips=own not in listed)
+    for draft, name, own in new:
+        if own not in found:
+            found[own] = twins.near(name)
+            twins.add(name, with_slips=not is_list)
+        if (twin := found[own]) and twin != draft.state.get(column.attribute):  # its own old name is no twin
+            draft.unknown = [*draft.unknown, Unknown(column.label, name, [twin])]
+            yield draft, Question(column.label, TWIN.format(name=name[:60], twin=twin[:60]), is_risky=True)
+
+
+def of_twins_within(
+    owner: str, drafts: Sequence[Draft], column: Column, known: Iterable[tuple[int, str]], key: Callable[[str], str]
+) -> Asked:
+    """`of_twins` among those of one `owner`, the attribute of a department or a body. `known`: (owner's pk, name)."""
+    rows, names = defaultdict[int, list[Draft]](list), defaultdict[int, list[str]](list)
+    for draft in drafts:
+        rows[getattr(draft.target(owner), "pk", 0)].append(draft)
+    for pk, name in known:
+        names[pk].append(name)
+    for pk, own in rows.items():
+        yield from of_twins(own, column, names[pk], key=key)

@@ -1,0 +1,153 @@
+"""Ink that no read character accounts for: seals, signatures, missed lines. Imported inside the limited process only.
+
+Lengths are dots at 200 dpi, where a letter of 10 points has 28.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+import cv2
+import numpy as np
+from cv2.typing import MatLike
+
+from nerima_core.files.redaction_engine.geometry import Box, bounding_box
+
+_STROKE = 15  # what is broader is ground: shading, a black bar, a punched hole
+_CONTRAST = 36  # of 255, from that ground
+_CELL = 45, 151  # height and width of a shaded area, at least
+_STRAIGHT, _RULE = 61, 101  # longer than a stroke of writing, and than a row of strokes across a seal
+_SPECK = 9  # a smaller piece is dust, and a narrower one a dash
+_RIM = 5  # the width of an outline
+_WRITTEN = 45  # dots of ink inside the outlines of a place
+_REACH = 20  # between the pieces of one place
+_SMALLEST_SEAL, _LARGEST_SEAL = 42, 260
+_MARGIN = 4
+
+
+class _Piece(NamedTuple):
+    """Connected ink. `dots` is its mask, for the part `at` of the page."""
+
+    box: Box
+    at: tuple[slice, slice]
+    dots: MatLike
+
+
+class Ink:
+    """Of a grey page, without its rules and shading."""
+
+    def __init__(self, page: MatLike) -> None:
+        soft = cv2.GaussianBlur(page, (0, 0), 1.1)  # a screen of dots becomes grey
+        depth = cv2.morphologyEx(soft, cv2.MORPH_BLACKHAT, _square(_STROKE))
+        # A coarse screen stays uneven, and does so all over a cell.
+        grain = cv2.morphologyEx(cv2.dilate(depth, _square(_SPECK)), cv2.MORPH_OPEN, np.ones(_CELL, np.uint8))
+        ink = (depth > _CONTRAST + np.minimum(grain, _CONTRAST)).astype(np.uint8)
+        # Closing puts back the strokes that cross a rule.
+        closed = cv2.morphologyEx(cv2.subtract(ink, _rules(ink)), cv2.MORPH_CLOSE, _square(_STROKE))
+        self._ink = cv2.bitwise_and(ink, closed)
+        self._pieces = list(_pieces(self._ink))
+        # A square seal's frame is taken for rules, and a round one that touches a rule is one piece with the table.
+        self._seals = {one.box for one in (*_pieces(ink), *self._pieces) if self._is_seal(one)}
+
+    def unread(self, characters: Sequence[Box], certain: Sequence[Box]) -> list[Box]:
+        """The places with writing beside these characters, some of which are `certain`.
+
+        The OCR also takes a seal or a flourish for a letter. So what is as large as a seal counts as read only in a
+        heading, beside letters of its size.
+        """
+        covered = np.zeros_like(self._ink)
+        for box in characters:
+            covered[_part(box)] = 1
+        read = {one.box for one in self._pieces if covered[one.at][one.dots > 0].mean() >= 0.7}
+        large = {box for box in read | self._seals if min(box.width, box.height) >= _SMALLEST_SEAL}
+        strays = {box for box in large if not self._is_in_heading(box, certain)}
+        left = [one for one in self._pieces if one.box not in read or one.box in strays]
+        shapes = {one.box: self._inside(one) for one in left if _is_shape(one)}
+        shapes |= dict.fromkeys(self._seals & strays, _WRITTEN)
+        misread = [box for box in characters if any(box.holds(*stray.middle) for stray in strays)]
+        rest = [*(one.box for one in left), *(box for box in read if any(one.holds(*box.middle) for one in misread))]
+        return [
+            bounding_box([place, *filter(place.grown(_REACH / 2).meets, rest)]).grown(_MARGIN)
+            for place in _joined(shapes)
+            if sum(inside for box, inside in shapes.items() if box.meets(place)) >= _WRITTEN
+        ]
+
+    def _is_in_heading(self, box: Box, characters: Sequence[Box]) -> bool:
+        """By the ink of the characters beside it: their boxes swell in a line that has a seal."""
+        size, (x, y) = min(box.width, box.height), box.middle
+        line = (
+            Box(box.left - 2 * size, y, box.right + 2 * size, y),
+            Box(x, box.top - size / 2, x, box.bottom + size / 2),
+        )
+        near = [one for one in characters if any(map(one.meets, line))]
+        beside = [one for one in near if not one.meets(box.grown(-_SPECK))]
+        sizes = (min(cv2.boundingRect(self._ink[_part(one)])[2:]) for one in beside)
+        return len(beside) < len(near) and max(sizes, default=0) > 0.75 * size
+
+    def _inside(self, piece: _Piece) -> int:
+        """How much ink lies within its outline: none in ○, □, an arc or a frame's corner."""
+        is_large = max(piece.box.width, piece.box.height) > _STRAIGHT  # a frame may be bold
+        hull, rim = _outline(piece, cv2.FILLED), _outline(piece, 2 * (_SPECK if is_large else _RIM))
+        return cv2.countNonZero(cv2.bitwise_and(self._ink[piece.at], cv2.subtract(hull, rim)))
+
+    def _is_seal(self, piece: _Piece) -> bool:
+        """A ring or a square with something in it."""
+        short, long = sorted((piece.box.width, piece.box.height))
+        if not _SMALLEST_SEAL <= short <= long <= min(_LARGEST_SEAL, 1.4 * short):
+            return False
+        outline = _outline(piece, 1)
+        is_closed = cv2.bitwise_and(outline, cv2.dilate(piece.dots, _square(3))).sum() > 0.75 * outline.sum()
+        return bool(is_closed) and self._inside(piece) > 0.1 * short * long
+
+
+def _rules(ink: MatLike) -> MatLike:
+    """Level and upright lines, skewed by up to three degrees."""
+    found = np.zeros_like(ink)
+    for along, across in (((1, _STRAIGHT), (3, 1)), ((_STRAIGHT, 1), (1, 3))):
+        thick = cv2.dilate(ink, np.ones(across, np.uint8))
+        for line in _pieces(cv2.morphologyEx(thick, cv2.MORPH_OPEN, np.ones(along, np.uint8))):
+            if max(line.box.width, line.box.height) >= _RULE:
+                found[line.at][line.dots > 0] = 1
+    return found
+
+
+def _pieces(ink: MatLike) -> Iterator[_Piece]:
+    _, labels, stats, _ = cv2.connectedComponentsWithStats(ink)
+    for label in np.flatnonzero(stats[1:, 2:4].max(axis=1) > _SPECK) + 1:
+        left, top, width, height, _ = stats[label].tolist()
+        at = _part(box := Box(left, top, left + width, top + height))
+        yield _Piece(box, at, (labels[at] == label).astype(np.uint8))
+
+
+def _square(side: int) -> MatLike:
+    return np.ones((side, side), np.uint8)
+
+
+def _part(box: Box) -> tuple[slice, slice]:
+    left, top, right, bottom = (max(0, round(side)) for side in box)
+    return slice(top, bottom), slice(left, right)
+
+
+def _outline(piece: _Piece, width: int) -> MatLike:
+    """Its convex hull, as a mask."""
+    hull = cv2.convexHull(cv2.findNonZero(piece.dots))
+    return cv2.drawContours(np.zeros_like(piece.dots), [hull], 0, (1,), width)
+
+
+def _is_shape(piece: _Piece) -> bool:
+    """No straight line, no blot, and no small cross, as where dashed rules meet."""
+    dots = cv2.findNonZero(piece.dots)
+    across = 2 * cv2.minEnclosingCircle(dots)[1]
+    edges, _ = cv2.findContours(piece.dots, cv2.RETR_LIST, cv2.CHAIN_APPROX_SIMPLE)
+    is_cross = across < _STRAIGHT and sum(cv2.arcLength(edge, closed=True) for edge in edges) < 4.2 * across
+    is_blot = piece.dots.sum() > 0.9 * _outline(piece, cv2.FILLED).sum()
+    return min(cv2.minAreaRect(dots)[1]) > _SPECK and not is_cross and not is_blot
+
+
+def _joined(boxes: Iterable[Box]) -> list[Box]:
+    """Those within reach of each other as one."""
+    places: list[Box] = []
+    for box in boxes:
+        while near := [one for one in places if one.meets(box.grown(_REACH))]:
+            places, box = [one for one in places if one not in near], bounding_box([box, *near])
+        places.append(box)
+    return places

@@ -1,0 +1,86 @@
+"""A save that changes nothing writes no history (変更のない保存).
+
+Within a request, `save_as` holds back an edit of a row that is stored just so. If the request then changes any other
+row, such as a line of that row, the edit is written after all: its `lock` must count the change. Which actions are
+such edits is declared in `organization.permissions.save_only_actions`; any other action always leaves its row in the
+trail.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from django.db import models
+
+from nerima_core.common.text import looks_same
+from nerima_core.history import actions
+from nerima_core.history.actions import Effect
+from nerima_core.history.write_context import WriteContext
+
+
+class SkippedSave(NamedTuple):
+    """An edit that was not written, and the `lock` that it would have stored."""
+
+    row: models.Model
+    lock: int
+    write: WriteContext
+
+
+@dataclass
+class Saves:
+    """Those of one request."""
+
+    has_changed: bool = False
+    held: list[SkippedSave] = field(default_factory=list)
+
+
+_saves: ContextVar[Saves | None] = ContextVar("history_saves", default=None)
+
+
+@contextmanager
+def watching() -> Iterator[None]:
+    """Around a request. What is still held at its end is never written."""
+    with _saves.set(Saves()):
+        yield
+
+
+def holds_back(row: models.Model, write: WriteContext) -> bool:
+    """Whether `write` is an edit that changes nothing so far. If so, `row` gets its stored `lock` back."""
+    saves = _saves.get()
+    if saves is None or saves.has_changed or row._state.adding or actions.effect(write.action) is not Effect.SAVE:
+        return False
+    stored = type(row)._base_manager.filter(pk=row.pk).first()
+    names = [column.attname for column in row._meta.concrete_fields if column.name != "lock"]
+    if stored is None or not all(looks_same(getattr(row, name), getattr(stored, name)) for name in names):
+        return False
+    saves.held.append(SkippedSave(row, getattr(row, "lock", 0), write))
+    _set_lock(row, getattr(stored, "lock", 0))
+    return True
+
+
+def held_rows() -> list[models.Model]:
+    """The rows that this request has saved; none once it has changed any row."""
+    saves = _saves.get()
+    return [one.row for one in saves.held] if saves else []
+
+
+def release(action: str, changing: models.Model | None = None) -> None:
+    """A row is `changing`, or many are: write what was held, each row as it is stored, with its counted `lock`."""
+    if (saves := _saves.get()) is None or actions.effect(action) is Effect.LOOK:
+        return
+    held, saves.held, saves.has_changed = saves.held, [], True
+    for row, lock, write in held:
+        _set_lock(row, max(lock, getattr(row, "lock", 0)))
+        if row == changing:
+            _set_lock(changing, max(lock, getattr(changing, "lock", 0)))
+        elif stored := type(row)._base_manager.select_for_update(of=("self",)).filter(pk=row.pk).first():
+            _set_lock(stored, max(lock, getattr(stored, "lock", 0)))
+            reason = "" if isinstance(write.reason, actions.Untyped) else write.reason
+            stored.save_as(write.actor, action=write.action, reason=reason)  # type: ignore[attr-defined]
+
+
+def _set_lock(row: models.Model, lock: int) -> None:
+    if any(column.name == "lock" for column in row._meta.concrete_fields):
+        row.lock = lock  # type: ignore[attr-defined]

@@ -1,0 +1,95 @@
+"""Which columns a query reads, and which ones a write has changed: for `history.result_cache`."""
+
+import re
+from collections import defaultdict
+from functools import lru_cache
+from typing import NamedTuple
+
+from django.db import connection
+
+from nerima_core.history import chain
+
+_TOKEN = re.compile(
+    r"""'[^']*'                                           # a literal, which may hold a bracket
+    | ([()])
+    | (?:FROM|JOIN)\ "(\w+)"(?!\.)(?=(?:\ "?(\w+))?)      # a table, and its alias; not EXTRACT(… FROM a column)
+      (?=(?:(?:\ "?\w+"?)?\ ON\ \("?\w+"?\."\w+_id"\ =\ "?(\w+)"?\."id")?)  # what a foreign key leads to
+    | \b(\w+)"?\."?(\w+)                                  # a column, after its table or alias
+    """,
+    re.VERBOSE,
+)
+# Stands for a column. A new row cannot show in a table that is only joined by a foreign key, until that key is written.
+_NEW_ROWS = "*"
+
+
+class Position(NamedTuple):
+    """A link of the trail."""
+
+    sequence: int
+    digest: str
+    table: str
+    row: int
+
+
+@lru_cache(maxsize=500)  # its parameters are not in it, so all users send the same
+def named_in(sql: str) -> frozenset[tuple[str, str]]:
+    """Each table with "", and with each of its columns. Raw SQL must quote its tables and qualify its columns."""
+    found: set[tuple[str, str]] = set()
+    # Subqueries reuse aliases. For each open bracket: its tables by alias, and the columns that are not placed yet.
+    scopes: list[tuple[list[tuple[str, str]], set[tuple[str, str]]]] = [([], set())]
+    for bracket, table, alias, target, owner, column in _TOKEN.findall(f"({sql})"):
+        tables, columns = scopes[-1]
+        if bracket == "(":
+            scopes.append(([], set()))
+        elif bracket:
+            scopes.pop()
+            found |= {(its, one) for name, its in tables for of, one in columns if of == name}
+            scopes[-1][1].update(one for one in columns if one[0] not in dict(tables))
+        elif table:
+            found.add((table, ""))
+            if not target or target not in (table, alias):
+                found.add((table, _NEW_ROWS))
+            tables += [(table, table), (alias, table)]
+        else:
+            columns.add((owner, column))
+    return frozenset(found)
+
+
+def by_trail(read: set[tuple[str, str]]) -> dict[str, set[str] | None]:
+    """The columns that were read, by the table that their links name; None where every write matters."""
+    columns: dict[str, set[str]] = defaultdict(set)
+    for table, column in read:
+        columns[table].add(column)
+    found: dict[str, set[str] | None] = {}
+    for trail, history in chain.tables().items():
+        if trail in columns:  # it grows with each write
+            found[trail] = None
+        elif (table := history.instance_type._meta.db_table) in columns:
+            named = columns[table] - {""}
+            tracked = {_NEW_ROWS, *(field.column for field in history.tracked_fields)}
+            # Whole rows are not worth a comparison, and the trail says nothing of a column that it lacks.
+            found[trail] = named if named - {_NEW_ROWS} and named < tracked else None
+    return found
+
+
+@lru_cache(maxsize=1000)
+def changed_by(link: Position) -> frozenset[str] | None:
+    """The columns in which its row differs from before; None where the row is deleted or restored."""
+    history = chain.tables()[link.table]
+    table = history._meta.db_table
+    key = history.instance_type._meta.pk.column
+    # Compiling the names of a wide table's columns takes ten times as long as this query.
+    sql = f"""
+        SELECT * FROM "{table}" WHERE "{key}" = (SELECT "{key}" FROM "{table}" WHERE history_id = %s)
+        AND history_id <= %s ORDER BY history_id DESC LIMIT 2"""  # noqa: S608  the names are the model's
+    with connection.cursor() as cursor:
+        cursor.execute(sql, [link.row, link.row])
+        names = [column[0] for column in cursor.description]
+        found = [dict(zip(names, values, strict=True)) for values in cursor.fetchall()]
+    types = [entry["history_type"] for entry in found]
+    if types == ["+"]:
+        return frozenset({_NEW_ROWS})
+    if types not in (["~", "~"], ["~", "+"]):
+        return None
+    after, before = found
+    return frozenset(field.column for field in history.tracked_fields if after[field.column] != before[field.column])

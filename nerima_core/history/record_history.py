@@ -1,0 +1,102 @@
+"""A record's versions with their names, and the rows that its history consists of."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+from typing import Protocol
+
+from django.db.models import Model
+
+from nerima_core.common.wareki import format_date
+from nerima_core.history import cancellations, changes
+from nerima_core.history.versions import VersionModel
+
+
+class VersionRow(cancellations.State, Protocol):
+    """A history row of a version."""
+
+    id: int
+    status: str
+
+    def get_status_display(self) -> str: ...
+
+
+@dataclass(frozen=True)
+class Chapter:
+    """One version. `fate` says why one that was accepted is never in force."""
+
+    short_name: str
+    version: VersionModel
+    state: str = ""
+    fate: str = ""
+
+    @property
+    def name(self) -> str:
+        return f"{self.short_name}（{self.fate}）" if self.fate else self.short_name
+
+    @property
+    def period(self) -> str:
+        """In words; empty unless it is in force on some day."""
+        first, last = self.version.valid_from, self.version.last_day
+        if first is None or first == self.version.valid_to:
+            return ""
+        return f"{format_date(first)}から" + (f"{format_date(last)}まで" if last else "")
+
+
+class RecordHistory:
+    """Holds the `versions` that the reader may see, and `parts`, the record's other rows."""
+
+    def __init__(self, versions: Iterable[VersionModel], parts: Iterable[Model] = ()) -> None:
+        self.versions = sorted(versions, key=lambda one: (one.valid_from or date.max, one.pk))
+        self.rows = [*parts, *self.versions]
+
+    @property
+    def current(self) -> VersionModel:
+        """The last version that took effect, else the newest."""
+        return ([one for one in self.versions if one.valid_from] or self.versions)[-1]
+
+    @property
+    def numbered(self) -> list[Chapter]:
+        """Return the versions that are in force on some day, newest first. All readers count these alike."""
+        dated = [version for version in self.versions if version.valid_from not in (None, version.valid_to)]
+        return [Chapter(f"第{number}版", version) for number, version in enumerate(dated, start=1)][::-1]
+
+    @cached_property
+    def chapters(self) -> list[Chapter]:
+        """Return all versions with their states, newest first, in one query."""
+        return self.chapters_in([row for trail in changes.trails_of(self.versions).values() for row in trail])
+
+    def chapters_in(self, history: Sequence[VersionRow]) -> list[Chapter]:
+        """Return the same from history rows that are loaded already, oldest first."""
+        names = {chapter.version: chapter.name for chapter in self.numbered}
+        found = []
+        for version in reversed(self.versions):
+            if not (trail := [row for row in history if row.id == version.pk]):
+                continue  # put in around the application, which the verification reports
+            last = trail[-1]
+            state = _state(last.action, last.status) or str(last.get_status_display())
+            fate = self._fate(version, cancellations.call_off_in(trail))
+            found.append(Chapter(names.get(version) or _unnumbered_name(version), version, state, fate))
+        return found
+
+    def _fate(self, version: VersionModel, call_off: cancellations.CallOff | None) -> str:
+        if call_off:
+            return "重複のため取消し" if call_off.is_duplicate else "取りやめ"
+        has_heir = any(getattr(other, "supersedes_id", None) == version.pk for other in self.versions)
+        if getattr(version, "is_superseded", False) or (has_heir and not version.valid_from):
+            return "効力発生前に変更"
+        return ""
+
+
+def _unnumbered_name(version: VersionModel) -> str:
+    if getattr(version, "ends_on", None):
+        return "終了・廃止"
+    return "変更案" if version.serializable_value("replaces") else "新規"
+
+
+def _state(action: str, status: str) -> str:
+    """A granted request for 廃止, a superseded version and a call-off are all stored as withdrawn."""
+    if action in cancellations.ACTIONS and status == "withdrawn":
+        return "効力なし"
+    return "登録済" if action.startswith(("register_", "carry_change")) else ""

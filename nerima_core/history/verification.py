@@ -1,0 +1,219 @@
+"""履歴の検証: whether the trail is what the application wrote, and every register what its trail says last.
+
+What who has only the database could do, each named with its row: a history row changed, deleted or put in, links out of
+order or cut off at the end (against an anchor), a trigger switched off, a live row written around the application.
+"""
+
+import json
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import batched, compress
+from typing import Any
+
+from django.db import connection, models
+from django.db.models import Exists, Max, OuterRef
+
+from nerima_core.history import adoptions, signing, triggers
+from nerima_core.history.anchors import Anchor
+from nerima_core.history.chain import content_of, contents_of, digest_of, tables
+from nerima_core.history.consistent_reads import snapshot
+from nerima_core.history.links import Link
+
+_BATCH = 2000
+
+# Stored checks hold these words and are compared by them, so they never change.
+CHANGED = "履歴の行が書き換えられています"
+DELETED = "履歴の行が削除されています"
+INSERTED = "アプリケーションが書いていない履歴の行です"  # released
+BROKEN = "鎖の環が書き換えられているか、このシステムの鍵で署名されていません"  # released
+MISPLACED = "鎖の環の順番が変わったか、前の環がなくなっています"  # released
+MISSING = "鎖の環がありません"  # released
+CUT = "鎖の末尾が切られているか、錨のあとで作りなおされています"  # released
+SPOILT = "保管した錨が書き換えられているか、このシステムの鍵で署名されていません"  # released
+OPEN = "変更と削除を断るトリガーがありません"  # released
+DIFFERS = "台帳の行が、最後の履歴とちがいます"  # released
+UNKNOWN = "履歴のない台帳の行です"
+GONE = "台帳の行が、履歴に反してありません"  # released
+
+# What pages and reports say instead.
+_SHOWN = {
+    INSERTED: "このシステムが記録していない履歴の行です",
+    BROKEN: "履歴の署名が書き換えられているか、このシステムの鍵で署名されていません",
+    MISPLACED: "履歴の署名の順序が変わっているか、直前の署名が失われています",
+    MISSING: "履歴の署名がありません",
+    CUT: "履歴の末尾が削除されているか、検証用ハッシュ値の保管後に再作成されています",
+    SPOILT: "保管した検証用ハッシュ値が書き換えられているか、このシステムの鍵で署名されていません",
+    OPEN: "変更と削除を拒否するトリガーがありません",
+    DIFFERS: "台帳の行が、最新の履歴と一致しません",
+    GONE: "履歴にある台帳の行が存在しません",
+}
+
+
+@dataclass(frozen=True)
+class Fault:
+    """見つかったこと: in which table, at which row (None for the table itself), what."""
+
+    table: str
+    row: int | None
+    what: str
+
+    @property
+    def message(self) -> str:
+        """`what` for a reader."""
+        return _SHOWN.get(self.what, self.what)
+
+
+def verify(
+    anchor: Anchor | None = None, *, go_on: bool = False, tell: Callable[[int], None] = lambda count: None
+) -> Iterator[Fault]:
+    """All faults, as they are found; `tell` hears how many links were read. Memory stays flat.
+
+    All of it sees one moment, and nothing may be written until the last fault is taken. With `go_on`, what `anchor`
+    covers was found whole before: of the chain only what came after it is read, the registers and triggers as ever.
+    """
+    with snapshot():
+        yield from _triggers()
+        yield from _chain(anchor, _anchored(anchor) if go_on else None, tell)
+        for model in _in_use(list(tables().values())):
+            yield from _unlinked(model)
+            yield from _live(model)
+
+
+def check(links: Sequence[Link]) -> list[Fault]:
+    """What is wrong with these links, wherever in the chain they stand, and with the history rows that they hold."""
+    bad = [link.sequence for link in links if not _fits(link) or not _is_signed(link)]
+    return [*(Fault(Link._meta.db_table, sequence, BROKEN) for sequence in bad), *_rows(links)]
+
+
+def _triggers() -> Iterator[Fault]:
+    closed = triggers.standing(connection)
+    for table in (*tables(), Link._meta.db_table):
+        if table not in closed:
+            yield Fault(table, None, OPEN)
+
+
+def _anchored(anchor: Anchor | None) -> Link | None:
+    """The link on which the anchor lies, if it still stands there."""
+    return Link.objects.filter(sequence=anchor.count, digest=anchor.head).first() if anchor else None
+
+
+def _chain(anchor: Anchor | None, last: Link | None, tell: Callable[[int], None]) -> Iterator[Fault]:
+    """From behind `last`, else from the beginning."""
+    is_anchored = anchor is None or anchor.count == 0 or last is not None
+    to_read = Link.objects.order_by("sequence")
+    if last is not None:
+        to_read = to_read.filter(sequence__gt=last.sequence)
+    for links in batched(to_read.iterator(_BATCH), _BATCH):
+        if not _are_sound(last, links):
+            yield from _each(last, links)
+        if anchor is not None and any(link.sequence == anchor.count and link.digest == anchor.head for link in links):
+            is_anchored = True
+        yield from _rows(links)
+        last = links[-1]
+        tell(last.sequence)
+    if not is_anchored:
+        yield Fault(Link._meta.db_table, last.sequence if last else None, CUT)
+
+
+def _are_sound(last: Link | None, links: Sequence[Link]) -> bool:
+    """Each holds on to the one before; the signature of the last then covers them all."""
+    sequence, previous = (last.sequence, last.digest) if last else (0, "")
+    for link in links:
+        if (link.sequence, link.previous) != (sequence + 1, previous) or not _fits(link):
+            return False
+        sequence, previous = link.sequence, link.digest
+    return _is_signed(links[-1])
+
+
+def _each(last: Link | None, links: Sequence[Link]) -> Iterator[Fault]:
+    """What is wrong with them, link by link. What follows a broken one has nothing to hold on to, and is not blamed."""
+    table, sequence = Link._meta.db_table, last.sequence if last else 0
+    previous: str | None = last.digest if last else ""
+    for link in links:
+        yield from (Fault(table, missing, MISSING) for missing in range(sequence + 1, link.sequence))
+        is_whole = _fits(link) and _is_signed(link)
+        if not is_whole:
+            yield Fault(table, link.sequence, BROKEN)
+        elif previous is not None and link.previous != previous and link.sequence == sequence + 1:
+            yield Fault(table, link.sequence, MISPLACED)
+        sequence, previous = link.sequence, link.digest if is_whole else None
+
+
+def _fits(link: Link) -> bool:
+    return link.digest == digest_of(link.previous, link.content)
+
+
+def _is_signed(link: Link) -> bool:
+    if link.key not in signing.known_keys():
+        return link.digest in adoptions.digests()
+    return signing.is_signed(link.digest, link.signature, link.key)
+
+
+def _rows(links: Sequence[Link]) -> Iterator[Fault]:
+    """The history rows of these links still say what the links hold."""
+    by_table: dict[str, dict[int, str]] = {}
+    for link in links:
+        by_table.setdefault(link.table, {})[link.row] = link.content
+    known = tables()
+    for table, contents in by_table.items():
+        if table not in known:
+            continue  # the register is no more; its trail lives on in the chain
+        found = dict(contents_of(known[table], list(contents)))
+        for row, content in contents.items():
+            if row not in found:
+                yield Fault(table, row, DELETED)
+            elif found[row] != content and not _says_the_same(found[row], content):
+                yield Fault(table, row, CHANGED)
+
+
+def _says_the_same(now: str, then: str) -> bool:
+    """Alike in every field that both have: a migration may have added, renamed or dropped some since."""
+    new, old = json.loads(now)["values"], json.loads(then)["values"]
+    return all(new[name] == value for name, value in old.items() if name in new)
+
+
+def _in_use(histories: list[Any]) -> list[Any]:
+    """Those with a row in the history or in its register: two empty tables agree, and their queries cost to build."""
+
+    def has_rows(model: Any) -> str:
+        return f"EXISTS (SELECT 1 FROM {connection.ops.quote_name(model._meta.db_table)})"  # noqa: S608
+
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT " + ", ".join(f"{has_rows(one)} OR {has_rows(one.instance_type)}" for one in histories))
+        return list(compress(histories, cursor.fetchone()))
+
+
+def _unlinked(model: Any) -> Iterator[Fault]:
+    table = model._meta.db_table
+    links = Link.objects.filter(table=table, row=OuterRef("pk"))
+    for row in models.QuerySet(model).filter(~Exists(links)).values_list("pk", flat=True).iterator(_BATCH):
+        yield Fault(table, row, INSERTED)
+
+
+def _live(history: Any) -> Iterator[Fault]:
+    """Each row of the register beside the last of its history."""
+    live = history.instance_type
+    table, key = live._meta.db_table, live._meta.pk.attname
+    names = [field.attname for field in history.tracked_fields]
+    newest = models.QuerySet(history).values(key).annotate(newest=Max("pk")).values("newest")
+    trail: models.QuerySet = models.QuerySet(history).filter(pk__in=newest).exclude(history_type="-").order_by(key)
+    rows: models.QuerySet = models.QuerySet(live).order_by(key)
+    yield from _compared(
+        table, rows.values_list(key, *names).iterator(_BATCH), trail.values_list(key, *names).iterator(_BATCH)
+    )
+
+
+def _compared(table: str, rows: Iterator[tuple], trail: Iterator[tuple]) -> Iterator[Fault]:
+    """Two lists in the order of their keys, side by side."""
+    row, last = next(rows, None), next(trail, None)
+    while row or last:
+        if row and (not last or row[0] < last[0]):
+            yield Fault(table, row[0], UNKNOWN)
+            row = next(rows, None)
+        elif last and (not row or last[0] < row[0]):
+            yield Fault(table, last[0], GONE)
+            last = next(trail, None)
+        elif row and last:
+            if row != last and content_of("", 0, {"": row}) != content_of("", 0, {"": last}):
+                yield Fault(table, row[0], DIFFERS)
+            row, last = next(rows, None), next(trail, None)

@@ -1,0 +1,100 @@
+"""初期パスワードの一括発行, under the rules for setting one other person's (organization.access_changes)."""
+
+import secrets
+from collections.abc import Mapping, Sequence
+from uuid import uuid4
+
+from django.conf import settings
+from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
+from django.db import transaction
+from django.db.models import Q, QuerySet
+
+from nerima_core.history.bulk import create_all_as, save_all_as
+from nerima_core.history.errors import DomainError
+from nerima_core.history.write_context import Actor
+from nerima_core.organization import access_changes, rules
+from nerima_core.organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, SignInMethod, User
+
+SUMMARY = "初期パスワードの発行"
+_CHARACTERS = "abcdefghjkmnpqrstuvwxyz23456789"  # none that is misread on paper
+
+
+class NobodyWaits(DomainError):
+    """Everybody can sign in, or will once a request is approved."""
+
+    default_message = (
+        "初期パスワードを発行する利用者がいません。一覧を紛失した場合は、「発行済みの利用者にも再発行する」を選択してください。"
+        "承認待ちの申請がある場合は、先に「権限の変更」で取り下げてください。"
+    )
+
+
+def waiting(*, again: bool = False) -> QuerySet[User]:
+    """Who has never signed in and has no password, nor a request for one; `again`: or one that was only issued."""
+    lacks = Q(password="") | Q(password__startswith=UNUSABLE_PASSWORD_PREFIX)
+    requested = AccessChange.objects.filter(kind=AccessChangeKind.PASSWORD, status=AccessChangeStatus.PENDING)
+    rows = User.objects.filter(lacks | Q(has_first_password=True) if again else lacks, is_active=True, last_login=None)
+    rows = rows.exclude(sign_in_method__in=[SignInMethod.LDAP, SignInMethod.OPENID])  # theirs would not count
+    return rows.exclude(pk__in=requested.values("user"))
+
+
+def needs_approval(actor: Actor) -> bool:
+    """Whether another administrator can sign in to approve; one who was just imported waits for a password too."""
+    others = access_changes.approvers(actor)
+    has_directory = settings.OIDC_SERVER or settings.LDAP_SERVER
+    return any(has_directory or other.last_login or other.has_usable_password() for other in others)
+
+
+def new_password() -> str:
+    """59 random bits, in three groups."""
+    return "-".join("".join(secrets.choice(_CHARACTERS) for _ in range(4)) for _ in range(3))
+
+
+@transaction.atomic
+def issue_first_passwords(hashes: Mapping[int, str], *, again: bool, actor: Actor, reason: str) -> list[AccessChange]:
+    """Set the passwords with these hashes, by user, or request them where a second administrator exists.
+
+    Who is no longer `waiting` is left out. Raises NotPermitted, ReasonRequired, NobodyWaits.
+    """
+    rules.require_action(actor, "change_credentials")
+    User.objects.select_for_update().earliest("pk")  # a second run waits, and then finds nobody
+    users = [user for user in waiting(again=again) if user.pk in hashes and user != actor]
+    if not users:
+        raise NobodyWaits
+    if not needs_approval(actor):
+        return _apply([(user, hashes[user.pk]) for user in users], actor, reason)
+    more = {"status": AccessChangeStatus.PENDING, "batch": uuid4()}
+    requests = [_change(user, actor, reason, password=hashes[user.pk], **more) for user in users]
+    create_all_as(requests, actor, action="request_access_change", reason=reason)
+    return requests
+
+
+def decide_batch(change: AccessChange, *, approves: bool, actor: User, reason: str = "") -> AccessChange:
+    """Approve or reject all requests that were made with `change`, which the caller has locked and checked.
+
+    Who has signed in meanwhile keeps their password.
+    """
+    rows = AccessChange.objects.filter(batch=change.batch, status=AccessChangeStatus.PENDING)
+    requests = list(rows.select_for_update(of=("self",)).select_related("user", "actor").order_by("pk"))
+    taken = [one for one in requests if approves and one.user.last_login is None]
+    _apply([(one.user, one.password) for one in taken], actor, reason)
+    approved = {one.pk for one in taken}
+    for one in requests:
+        one.status = AccessChangeStatus.APPROVED if one.pk in approved else AccessChangeStatus.REJECTED
+        one.password = ""
+    save_all_as(requests, actor, action="approve_access_change" if approves else "reject_access_change")
+    change.refresh_from_db()
+    return change
+
+
+def _apply(hashes: Sequence[tuple[User, str]], actor: Actor, reason: str) -> list[AccessChange]:
+    for user, encoded in hashes:
+        user.password, user.has_first_password = encoded, True
+        user.save(update_fields=["password", "has_first_password"])
+    changes = [_change(user, actor, reason) for user, _ in hashes]
+    create_all_as(changes, actor, action="change_credentials", reason=reason)
+    return changes
+
+
+def _change(user: User, actor: Actor, reason: str, **more: object) -> AccessChange:
+    kind = AccessChangeKind.PASSWORD
+    return AccessChange(kind=kind, user=user, summary=SUMMARY, actor_id=actor.pk, reason=reason.strip(), **more)

@@ -1,0 +1,309 @@
+"""What a table of moves does. The preview shows this plan, and the service writes the same one."""
+
+import hashlib
+from collections import defaultdict
+from collections.abc import Sequence
+from copy import copy
+from dataclasses import dataclass, field
+from datetime import date
+from functools import cached_property
+
+from django.utils import timezone
+
+from nerima_core.common.municipality import localize
+from nerima_core.common.wareki import format_date
+from nerima_core.history.write_context import Actor
+from nerima_core.organization import access_changes, administrators, reassignment
+from nerima_core.organization.errors import LastAdministrator
+from nerima_core.organization.models import Assignment, Department, DepartmentKind, HandOver, Role, User
+from nerima_core.organization.models.walking import reached
+from nerima_core.organization.staff_moves.hooks import Move, followers
+from nerima_core.organization.staff_moves.staff import Staff
+
+
+@dataclass(frozen=True)
+class StaffMoveLine:
+    """A row of the table. A person has one for each role that they hold from the day.
+
+    department  None for who leaves
+    role        empty: as before
+    is_title    `role` was read from a job title, which tells heads from the others and knows no other role
+    keeps       兼務: nothing of the person's ends
+    """
+
+    user: User | None
+    department: Department | None = None
+    role: str = ""
+    successor: User | None = None
+    keeps: bool = False
+    is_title: bool = False
+    number: str = ""
+    name: str = ""
+    place: int = 0
+
+
+@dataclass
+class Person:
+    """What happens to somebody who has a row, or is named as a successor, or stands in for who leaves."""
+
+    name: str
+    user: User | None
+    lines: list[StaffMoveLine] = field(default_factory=list)
+    ending: list[Assignment] = field(default_factory=list)
+    beginning: list[Assignment] = field(default_factory=list)
+    staying: list[Assignment] = field(default_factory=list)
+    successor: User | None = None
+    work: list[str] = field(default_factory=list)  # once `Plan.count_work` has run
+
+    @property
+    def is_changed(self) -> bool:
+        """Whether anything is written."""
+        return bool(self.ending or self.beginning or self.successor)
+
+    @property
+    def move(self) -> Move:
+        """For the followers."""
+        first, keeps = self.lines[0], all(line.keeps for line in self.lines)
+        departments = tuple(dict.fromkeys(line.department for line in self.lines if line.department))
+        return Move(first.number or (self.user.username if self.user else ""), self.name, self.user, departments, keeps)
+
+
+class Plan:
+    """`faults` refuse the table; `warnings` do not.
+
+    A person's rows say all that they hold from the day, so a role that was entered for the same day is void too,
+    unless `keeps_entered`.
+    """
+
+    def __init__(self, lines: Sequence[StaffMoveLine], on: date, *, actor: Actor, keeps_entered: bool = False) -> None:
+        self.on, self.staff, self._keeps_entered = on, Staff(on), keeps_entered
+        self.faults: list[str] = []
+        self.warnings: list[str] = []
+        self._people: dict[User | str, Person] = {}
+        self._ending: set[Assignment] = set()
+        self._handed = list(HandOver.objects.filter(on__lte=on).values_list("after_id", "before_id", "on"))
+        for line in lines:
+            self._person(line.user, line).lines.append(line)
+        self.moves = [person.move for person in self.people]
+        movers = [(person, person.user) for person in self.people if person.user]
+        for person, user in movers:
+            self._move(person, user)
+        for person, user in movers:
+            self._hand_over(person, user)
+        for person, user in [(person, person.user) for person in self.people if person.user]:
+            person.staying = [row for row in self.staff.of(user.pk) if row not in self._ending]
+        self._check_departments()
+        self._check_administrators()
+        self._check_access(actor)
+
+    @property
+    def people(self) -> list[Person]:
+        """In the order of the table."""
+        return list(self._people.values())
+
+    @cached_property
+    def followed(self) -> list[tuple[str, Sequence[str]]]:
+        """The title and the lines of each follower that has anything to do."""
+        said = [(follower.title, follower.preview(self.moves, self.on)) for follower in followers()]
+        return [(title, lines) for title, lines in said if lines]
+
+    @property
+    def details(self) -> list[str]:
+        """A line for each person, as it is stored."""
+        lines = []
+        for person in (one for one in self.people if one.is_changed):
+            parts = [f"終了 {self.words(row)}" for row in person.ending]
+            parts += [f"開始 {self.words(row)}" for row in person.beginning]
+            parts += [f"後任 {person.successor.name}"] if person.successor else []
+            lines.append(f"{person.name}：{'、'.join(parts)}")
+        return lines + [f"{title}：{line}" for title, said in self.followed for line in said]
+
+    @property
+    def digest(self) -> str:
+        """Differs when the plan is no longer the one that somebody has seen."""
+        return hashlib.sha256("\n".join([str(self.on), *self.details, *self.warnings]).encode()).hexdigest()
+
+    def words(self, row: Assignment) -> str:
+        """「区民部 収納課　所管課 担当」, and its first day unless it holds until or from the table's day."""
+        is_dated = row.valid_from and (row.valid_from > self.on or (row.pk and row.valid_from == self.on))
+        since = f"（{format_date(row.valid_from)}からの予定）" if row.valid_from and is_dated else ""
+        return f"{row.department.full_name}　{row.title}{since}"
+
+    def count_work(self) -> None:
+        """Fill in what each person leaves unfinished; queries for each, so only for the preview."""
+        ties = [(after, before) for after, before, on in self._handed if on < self.on]
+        for person in self.people:
+            if person.user and person.lines and (left := self._left(person, person.user)):
+                writers, departments = reached([person.user.pk], ties), self.staff.with_predecessors(left)
+                counts = [(kind.label, kind.rows(writers, departments).count()) for kind in reassignment.open_work()]
+                person.work = [f"{label} {count:,}件" for label, count in counts if count]
+
+    def _left(self, person: Person, user: User) -> set[int]:
+        """The departments whose work the person gives up."""
+        rows = [row for row in self.staff.rows if row.user == user] if person.successor else person.ending
+        return {row.department_id for row in rows if self.staff.is_from_before(row)}
+
+    def _person(self, user: User | None, line: StaffMoveLine | None = None) -> Person:
+        number, name = (line.number, line.name) if line else ("", "")
+        return self._people.setdefault(user or number, Person(user.name if user else name, user))
+
+    def _refuse(self, line: StaffMoveLine, message: str) -> None:
+        self.faults.append(f"{line.place}行目：{message}")
+
+    def _move(self, person: Person, user: User) -> None:
+        own = self.staff.of(user.pk)
+        held = [row for row in own if self.staff.has_begun(row) and row.stands_in_for_id is None]
+        wanted = [
+            (line.department, role)
+            for line in person.lines
+            if line.department
+            for role in self._roles(line, line.department, held)
+        ]
+        for department, role in dict.fromkeys(wanted):
+            if not any((row.department, row.role) == (department, role) for row in held):
+                self._begin(person, user, department, role)
+        main = list({line.department: line for line in person.lines if line.department and not line.keeps}.values())
+        if len(main) > 1:
+            self._refuse(main[-1], f"{user.name}さんの異動先が複数あります。兼務の行は、区分を「兼務」にしてください。")
+        if person.move.keeps:
+            return
+        for row in held:
+            is_entered = self._keeps_entered and not self.staff.is_from_before(row)
+            if (row.department, row.role) not in wanted and not is_entered:
+                self._end(row)
+        if person.ending or not wanted:
+            places = self.staff.with_successors(department.pk for department, _ in wanted)
+            for row in (row for row in own if row.stands_in_for_id and row.department_id not in places):
+                self._end(row)
+
+    def _roles(self, line: StaffMoveLine, department: Department, held: list[Assignment]) -> list[str]:
+        here = [row.role for row in held if row.department == department]
+        if line.is_title and line.role == Role.HEAD:
+            return [*(role for role in here if role != Role.CLERK), Role.HEAD]
+        if line.is_title:
+            return [role for role in here if role != Role.HEAD] or [Role.CLERK]
+        if line.role or here:
+            return [line.role] if line.role else here
+        # The roles of the offices read the whole municipality's data: they never go along by themselves.
+        if (roles := {row.role for row in held}) in ({Role.CLERK}, {Role.HEAD}):
+            return list(roles)
+        self._refuse(line, "異動先での役割を入力してください。")
+        return []
+
+    def _end(self, first: Assignment) -> None:
+        """With what a reorganisation has carried over, and whoever stands in for it."""
+        for row in self.staff.course(first):
+            if row in self._ending or row.valid_to == self.on:
+                continue
+            self._ending.add(row)
+            self._person(row.user).ending.append(row)
+            for deputy in self.staff.rows:
+                if _post(deputy) == (row.department_id, row.role, row.user_id):
+                    self._end(deputy)
+
+    def _begin(self, person: Person, user: User, department: Department, role: str) -> None:
+        """It goes on through the reorganisations that are already entered for later days."""
+        row = Assignment(user=user, department=self.staff.departments[department.pk], role=role, valid_from=self.on)
+        person.beginning.append(row)
+        while (end := row.department.valid_to) and row.valid_from and end > row.valid_from:
+            if (successor := self.staff.successor(row.department)) is None:
+                self.warnings.append(
+                    f"{row.department.full_name}は、{format_date(end)}に分割または廃止されます。"
+                    f"{user.name}さんのその日からの担当は、別に登録してください。"
+                )
+                break
+            row.valid_to = end
+            row = Assignment(user=user, department=successor, role=role, valid_from=end)
+            person.beginning.append(row)
+
+    def _hand_over(self, person: Person, user: User) -> None:
+        """A successor without a row of their own gets the roles that end, beside those that they hold."""
+        named = [(line, line.successor) for line in person.lines if line.successor]
+        if not named:
+            return
+        line, successor = named[-1]
+        heir = self._person(successor)
+        if (successor.pk, user.pk, self.on) not in self._handed:
+            person.successor = successor
+        left = [row for row in person.ending if row.stands_in_for_id is None and self.staff.is_from_before(row)]
+        if successor == user:
+            self._refuse(line, "後任には、本人以外の職員を入力してください。")
+        elif any(other != successor for _, other in named):
+            self._refuse(line, f"{user.name}さんの後任が、他の行と異なります。1人にしてください。")
+        elif not self._keeps_entered and self._has_other_successor(user, successor):
+            self._refuse(
+                line,
+                f"{user.name}さんには、この日の後任が登録済みです。後任を改めるには、「予定されている異動・改正」で"
+                "先の異動を取り消してください。",
+            )
+        elif not heir.lines:
+            self._inherit(heir, successor, left)
+        elif not heir.move.departments:
+            self._refuse(line, f"後任の{successor.name}さんは、この日に退職します。別の職員を入力してください。")
+        elif left and heir.move.leaves({row.department_id for row in left}):
+            self.warnings.append(
+                f"{user.name}さんの後任の{successor.name}さんは、異動先が別の課のため、記録を引き継げません。"
+            )
+
+    def _inherit(self, heir: Person, successor: User, left: list[Assignment]) -> None:
+        lasting = [row for row in self.staff.of(successor.pk) if self.staff.course(row)[-1].valid_to is None]
+        for row in left:
+            held = [one for one in (*lasting, *heir.beginning) if self.staff.has_begun(one)]
+            if not any(_post(one) == _post(row) for one in held):
+                self._begin(heir, successor, row.department, row.role)
+
+    def _has_other_successor(self, user: User, successor: User) -> bool:
+        """Who would keep the roles that they were given. From its day on, a table can no longer be cancelled."""
+        named = {after for after, before, on in self._handed if (before, on) == (user.pk, self.on)}
+        return self.on > timezone.localdate() and bool(named - {successor.pk})
+
+    def _after(self) -> list[Assignment]:
+        """Who holds what on the day, without deputies."""
+        rows = [row for row in self.staff.rows if row not in self._ending and row.valid_to != self.on]
+        rows += [row for person in self.people for row in person.beginning]
+        return [
+            row for row in rows if self.staff.has_begun(row) and row.user.is_in_service and not row.stands_in_for_id
+        ]
+
+    def _check_departments(self) -> None:
+        """Those that somebody leaves or joins, and those that begin on the day."""
+        holders: dict[tuple[int, str], dict[int, str]] = defaultdict(dict)
+        for row in self._after():
+            holders[row.department_id, row.role][row.user_id] = row.user.name
+        rows = [row for person in self.people for row in (*person.ending, *person.beginning)]
+        ended = {(row.department_id, row.role) for row in rows if row.pk and not row.stands_in_for_id}
+        touched = {row.department_id for row in rows}
+        for pk, department in self.staff.departments.items():
+            if not department.exists_on(self.on) or not (pk in touched or department.valid_from == self.on):
+                continue
+            name, heads = department.full_name, list(holders[pk, Role.HEAD].values())
+            if not heads and department.kind == DepartmentKind.SECTION:
+                self.warnings.append(f"{name}は、課長が不在になります。案件を承認できません。")
+            elif len(heads) > 1:
+                self.warnings.append(f"{name}は、課長が{len(heads)}人になります（{'、'.join(heads)}）。")
+            self.warnings += [
+                f"{name}は、役割「{localize(role.label)}」の職員がいなくなります。"
+                for role in Role
+                if role != Role.HEAD and (pk, role) in ended and not holders[pk, role]
+            ]
+
+    def _check_administrators(self) -> None:
+        changed = [row for person in self.people for row in person.beginning]
+        for row in self._ending:
+            ended = copy(row)
+            ended.valid_to = self.on
+            changed.append(ended)
+        try:
+            administrators.check_rows(changed)
+        except LastAdministrator as refusal:
+            self.faults.append(str(refusal))
+
+    def _check_access(self, actor: Actor) -> None:
+        begun = [row for person in self.people for row in person.beginning]
+        is_own = any(access_changes.is_self_grant(row, None, actor) for row in begun)
+        if is_own and (others := access_changes.approvers(actor)):
+            self.faults.append(str(access_changes.ApprovalRequired(others)))
+
+
+def _post(row: Assignment) -> tuple[int, str, int | None]:
+    return row.department_id, row.role, row.stands_in_for_id

@@ -1,0 +1,46 @@
+"""発出のときの様式: a paper that has gone out prints with the layout as it stood then, which the trail has kept.
+
+A date alone cannot say this: a layout may be changed on the day of a paper, or with effect from an earlier day.
+"""
+
+from collections.abc import Iterable
+from datetime import date, datetime
+from typing import Any
+
+from django.db.models import Exists, Max, Min, OuterRef, Q
+from django.db.models.functions import Coalesce
+
+from nerima_core.printing.catalog import Issued
+from nerima_core.printing.layout_validation import try_sample
+from nerima_core.printing.models import SheetLayout
+
+
+def moments(issued: Issued, keys: Iterable[int] | None = None) -> dict[int, datetime]:
+    """When each row of `issued.model` (of those with these keys) last went out; none for a row that is not out."""
+    trail = issued.model.history.order_by()
+    out = trail.filter(issued.state) if keys is None else trail.filter(issued.state, id__in=keys)
+    if issued.state:
+        taken_back = trail.filter(id=OuterRef("id"), history_id__gt=OuterRef("history_id")).exclude(issued.state)
+        out = out.exclude(Exists(taken_back))
+    moment = Min("history_date")
+    last = Coalesce(Max("history_date", filter=Q(action=issued.again)), moment) if issued.again else moment
+    return dict(out.values("id").annotate(moment=last).values_list("id", "moment"))
+
+
+class Past:
+    """The trail of one layout's versions."""
+
+    def __init__(self, code: str) -> None:
+        self._entries: list[Any] = list(SheetLayout.history.filter(code=code).order_by("history_id"))
+        self._layouts: dict[int, SheetLayout | None] = {}
+
+    def layout(self, day: date, moment: datetime) -> SheetLayout | None:
+        """The version for `day` as it was stored at `moment`, else as first stored; None if that cannot be printed."""
+        then = {entry.id: entry for entry in self._entries if entry.history_date <= moment}
+        entry = next((one for one in (*then.values(), *self._entries) if SheetLayout.holds_on(one, day)), None)
+        if entry is None:
+            return None
+        if entry.history_id not in self._layouts:
+            layout: SheetLayout = entry.instance
+            self._layouts[entry.history_id] = layout if try_sample(layout.as_mapping()) is not None else None
+        return self._layouts[entry.history_id]

@@ -1,0 +1,82 @@
+"""初期値の更新: a new default, with what the office has edited in the version that it replaces."""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from nerima_core.printing.layout_parts import PRINTED, Path, children, keys_of
+
+
+@dataclass(frozen=True)
+class _State:
+    start: date
+    nodes: Mapping[Path, Any]
+    edited: frozenset[Path]
+
+
+def edited_paths(trail: Iterable[Any], system_action: str) -> dict[int, frozenset[Path]]:
+    """For each version, the paths that people have changed, added or removed, in it or in those that it continues.
+
+    `trail`: the history rows of one layout, the oldest first.
+    """
+    states: dict[int, _State] = {}
+    for entry in trail:
+        start = entry.valid_from or date.min
+        earlier = (state for state in states.values() if state.start <= start)
+        before = states.get(entry.id) or max(earlier, key=lambda state: state.start, default=None)
+        old, edited = (before.nodes, before.edited) if before else ({}, frozenset[Path]())
+        new = dict(_nodes({name: getattr(entry, name) for name in PRINTED}, ()))
+        if entry.action != system_action:
+            edited |= {path for path in {*old, *new} if old.get(path, ...) != new.get(path, ...)}
+        states[entry.id] = _State(start, new, edited)
+    return {key: state.edited for key, state in states.items()}
+
+
+def merged(stored: Any, default: Any, edited: Collection[Path], path: Path = ()) -> Any:
+    """`default`, but as `stored` at the `edited` paths."""
+    if not _is_touched(path, edited):
+        return default
+    old, new = _named(stored), _named(default)
+    if old is None or new is None or type(stored) is not type(default):
+        return stored
+    kept = {
+        name: merged(old[name], new[name], edited, (*path, name)) if name in old else new[name]
+        for name in new
+        if name in old or (*path, name) not in edited
+    }
+    kept |= {name: old[name] for name in old if name not in new and _is_touched((*path, name), edited)}
+    if isinstance(default, Mapping):
+        return kept
+    first, second = (old, new) if path in edited else (new, old)
+    return [kept[name] for name in _interleaved(first, second) if name in kept]
+
+
+def _named(node: Any) -> dict[str, Any] | None:
+    """A list whose items have no names is one value: its second text is not known to be the default's second."""
+    return None if isinstance(node, list) and not keys_of(node) else children(node)
+
+
+def _nodes(node: Any, path: Path) -> Iterator[tuple[Path, Any]]:
+    """Values; of a list with named items their order."""
+    inner = _named(node)
+    if inner is None:
+        yield path, node
+        return
+    yield path, tuple(inner) if isinstance(node, list) else ()
+    for name, child in inner.items():
+        yield from _nodes(child, (*path, name))
+
+
+def _is_touched(path: Path, edited: Collection[Path]) -> bool:
+    return any(one[: len(path)] == path for one in edited)
+
+
+def _interleaved(first: Iterable[str], second: Iterable[str]) -> list[str]:
+    """The names of `first`; each other one of `second` follows the name that it follows there."""
+    names, place = list(first), 0
+    for name in second:
+        if name not in names:
+            names.insert(place, name)
+        place = names.index(name) + 1
+    return names

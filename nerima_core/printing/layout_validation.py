@@ -1,0 +1,167 @@
+"""様式の点検: what would keep a layout from printing, part by part, with the way out."""
+
+import re
+from collections.abc import Collection, Mapping
+
+from django.template.loader import render_to_string
+from django.utils.safestring import SafeString
+
+from nerima_core.history.errors import DomainError
+from nerima_core.printing import layout_parts
+from nerima_core.printing.catalog import Layout, Sheet, for_layout, problem_with
+from nerima_core.printing.errors import UnknownSheet
+from nerima_core.printing.layout_parts import PLACE, Path
+from nerima_core.printing.part_names import label_of
+
+# What filling a wording raises when a key, a placeholder or a type is wrong.
+WORDING_ERRORS = (LookupError, TypeError, AttributeError, ValueError)
+WHOLE: Path = ("wording",)
+_BRACED = re.compile(r"[{｛]+[^{}｛｝\n]*[}｝]+")
+_BRACE = re.compile(r"[{}｛｝]")
+_MISFIT = "文言の組立てが、この様式に合いません。"
+_PROBE = "〘見本〙"
+
+
+def sample_fragment(layout: Layout) -> SafeString:
+    """The sheet of `layout`, filled with sample values; raises what a wrong wording raises."""
+    sheet = for_layout(layout["code"])
+    return render_to_string(sheet.template, sheet.context(sheet.sample(layout) if sheet.sample else {}, layout, None))
+
+
+def try_sample(layout: Layout) -> SafeString | None:
+    """As `sample_fragment`; None for a wrong wording."""
+    try:
+        return sample_fragment(layout)
+    except (*WORDING_ERRORS, DomainError):
+        return None
+
+
+def is_printed(layout: Layout, path: Path, value: object = _PROBE) -> bool:
+    """Whether the sample looks different with `value` at `path`."""
+    return try_sample(layout_parts.with_texts(layout, {path: value})) != try_sample(layout)
+
+
+def default_places(code: str, path: Path | None = None) -> list[str]:
+    """The placeholders that the defaults have in one part, or in any."""
+    defaults = layout_parts.default_leaves(code)
+    texts = defaults.get(path, []) if path else [text for values in defaults.values() for text in values]
+    return list(dict.fromkeys(name for text in texts if isinstance(text, str) for name in PLACE.findall(text)))
+
+
+def places_of(layout: Layout) -> list[str]:
+    """All placeholders of a layout."""
+    sheet = for_layout(layout["code"])
+    return list(sheet.placeholders(layout)) if sheet.placeholders else default_places(layout["code"])
+
+
+def faults_of(layout: Layout) -> dict[Path, str]:
+    """What is wrong, by part; under WHOLE what belongs to no single one. Empty for a layout that prints."""
+    if found := faults_of_parts(layout):
+        return found
+    problem = problem_with(layout) or _problem_with_sample(layout)
+    return {WHOLE: problem} if problem else {}
+
+
+def faults_of_parts(layout: Layout) -> dict[Path, str]:
+    """Those that single texts have. Quick where the placeholders are the defaults': nothing is drawn."""
+    try:
+        return _of_parts(for_layout(layout["code"]), layout)
+    except UnknownSheet as error:
+        return {WHOLE: str(error)}
+    except WORDING_ERRORS:  # the sheet cannot even tell its placeholders
+        return {WHOLE: _MISFIT}
+
+
+def dropped(stored: Layout, edited: Layout) -> dict[Path, str]:
+    """The parts from which an edit takes what the law asks for, without putting it in another."""
+    defaults, kept = layout_parts.default_leaves(stored["code"]), "\n".join(layout_parts.texts_of(edited).values())
+    gone = [words for words in for_layout(stored["code"]).essentials if words not in kept]
+    found = {}
+    for path, text in layout_parts.texts_of(stored).items():
+        lost = [words for words in gone if words in text and any(words in str(one) for one in defaults.get(path, ()))]
+        if lost:
+            found[path] = f"「{'」「'.join(lost)}」は、通知に必要な事項のため削除できません。文の中に残してください。"
+    return found
+
+
+def without_braces(layout: Layout, paths: Collection[Path]) -> Layout:
+    """`layout` with the placeholders of these parts as plain words."""
+    texts = layout_parts.texts_of(layout)
+    return layout_parts.with_texts(layout, {path: _BRACE.sub("", texts[path]) for path in paths if path in texts})
+
+
+def in_words(layout: Layout, faults: Mapping[Path, str]) -> list[str]:
+    """Each fault behind the name of its part."""
+    return [
+        fault if path == WHOLE else f"{label_of(for_layout(layout['code']), layout, path)}：{fault}"
+        for path, fault in faults.items()
+    ]
+
+
+def _of_parts(sheet: Sheet, layout: Layout) -> dict[Path, str]:
+    defaults = layout_parts.default_leaves(layout["code"])
+    found = {
+        path: "文字を入力してください。"
+        for path, value in layout_parts.leaves(layout)
+        if not isinstance(value, str) and isinstance(defaults.get(path, [None])[0], str)
+    }
+    braced = {path: text for path, text in layout_parts.texts_of(layout).items() if _BRACE.search(text)}
+    unusual = {path: text for path, text in braced.items() if text not in defaults.get(path, ())}
+    if unusual:
+        # Each placeholder is tried where no other part can be the cause of a failure.
+        plain = without_braces(layout, unusual)
+        known = {*places_of(plain), *_sample_names(sheet, plain)}
+        found |= {path: fault for path, text in unusual.items() if (fault := _fault(sheet, plain, path, text, known))}
+    return found
+
+
+def _sample_names(sheet: Sheet, layout: Layout) -> Collection[str]:
+    """A sheet may fill in more than today's defaults use, such as what an earlier release's used."""
+    return () if sheet.placeholders or not sheet.sample else sheet.sample(layout).keys()
+
+
+def _fault(sheet: Sheet, plain: Layout, path: Path, text: str, known: Collection[str]) -> str:
+    if sheet.part_fault and (fault := sheet.part_fault(plain, path, text)):
+        return fault
+    usual = default_places(plain["code"], path)
+    for braced in dict.fromkeys(_BRACED.findall(text)):
+        name = braced.strip("{}｛｝ 　")
+        if name not in usual and name not in known:
+            return f"「{braced}」という差込み項目はありません。{_way_out(sheet, usual)}"
+        if name not in usual and not _is_filled(sheet, plain, path, name):
+            return f"「{braced}」は、この欄では使えません。{_way_out(sheet, usual, is_listed=True)}"
+        if braced != f"{{{name}}}":
+            return f"「{braced}」は、半角のかっこ一組で、空白を入れずに「{{{name}}}」と入力してください。"
+    if lone := _BRACE.search(_BRACED.sub("", text)):
+        return (
+            f"かっこ「{lone[0]}」が対になっていません。差込み項目は「{{」と「}}」で囲み、"
+            "文の中のかっこには（ ）や〔 〕を使ってください。"
+        )
+    return ""
+
+
+def _is_filled(sheet: Sheet, plain: Layout, path: Path, name: str) -> bool:
+    """Tried on the sample. Of a sheet that declares nothing, the part must be seen there as well."""
+    shown = try_sample(layout_parts.with_texts(plain, {path: f"{_PROBE}{{{name}}}"}))
+    return shown is not None and f"{_PROBE}{{" not in shown and (sheet.placeholders is not None or _PROBE in shown)
+
+
+def _way_out(sheet: Sheet, usual: Collection[str], *, is_listed: bool = False) -> str:
+    if sheet.placeholders and not is_listed:
+        return "「差込み項目の一覧」にある項目に修正するか、かっこを削除して文字をそのまま入力してください。"
+    if not usual:
+        return "この欄には、かっこを削除して文字をそのまま入力してください。"
+    names = "、".join(f"{{{name}}}" for name in usual)
+    return f"この欄で使える{names}に修正するか、かっこを削除して文字をそのまま入力してください。"
+
+
+def _problem_with_sample(layout: Layout) -> str:
+    try:
+        sample_fragment(layout)
+    except KeyError as error:
+        return f"文言に「{error.args[0]}」がありません。"
+    except WORDING_ERRORS:
+        return _MISFIT
+    except DomainError as refusal:
+        return str(refusal)
+    return ""

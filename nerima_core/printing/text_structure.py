@@ -1,0 +1,142 @@
+"""Reads how a text is grouped, so that its comparison (`text_diff.py`) can tell a move from a change of order.
+
+A wrong reading costs only a needless mark: outside a plain list, every word that moves is marked anyway.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+Pair = tuple[str, str]  # a phrase, and the separators behind it
+Group = tuple[str, ...]
+
+NUMBER = re.compile(r"[（(]?\d+[)）.．]?|[⑴-⒇①-⑳]")  # inside a separator
+_PADDING = re.compile(rf"(?:{NUMBER.pattern})[ \u3000]*|(?<=[、，])\s+")
+_LIST_SEPARATORS = {"、", "，", "・", " ", "\u3000", "\n", "\n・"}
+_NEXT_SENTENCE_OF_LIST = re.compile(f"。\n(?:{NUMBER.pattern}|・)")
+_CLAUSE = re.compile(r"[^ぁ-ゖ][ぁ-ゖ]+$|[^ぁ-ゖ][にで]?は|[:/／;→]")
+_OWNED = re.compile("[^ぁ-ゖ]の")
+_SUBJECT = re.compile("[は:]|[^ぁ-ゖ][にをがも]$")
+_SUBJECT_OR_OWNER = re.compile(f"{_SUBJECT.pattern}|{_OWNED.pattern}")
+_HEADING = re.compile(r"\n\s*([【＜])$")
+
+
+def shape(separator: str) -> str:
+    """Return a separator without the next item's number, and without a blank or a line break behind a comma."""
+    return _PADDING.sub("", separator)
+
+
+def is_plain_list(pairs: Sequence[Pair]) -> bool:
+    """Say whether the text is nothing but items of one rank, whose order means nothing."""
+    items = [(phrase, separator) for phrase, separator in pairs if phrase and not phrase.isdecimal()]
+    phrases = [phrase for phrase, _ in items]
+    separators = [separator for _, separator in items[:-1]]
+    if all(_NEXT_SENTENCE_OF_LIST.match(separator) for separator in separators):
+        return True
+    shapes = {shape(separator) for separator in separators}
+    if len(shapes) > 1 or not shapes <= _LIST_SEPARATORS or len(set(map(_bullet, phrases))) > 1:
+        return False
+    if any(_CLAUSE.search(phrase) for phrase in phrases):
+        return False
+    owned = [phrase for phrase in phrases if _OWNED.search(phrase)]
+    if owned == phrases:
+        return True
+    # In 「児童の氏名、住所、保護者の氏名」, 住所 is the child's.
+    bare_names = {phrase.rpartition("の")[2] for phrase in phrases}
+    return len(owned) <= 1 and len(bare_names) == len(phrases)
+
+
+def headings(pairs: Sequence[Pair]) -> list[Group]:
+    """Return for each phrase the headings above it at the start of a line: ＜現行の業務＞ and 【区が送信する項目】."""
+    found: list[Group] = []
+    upper = ""
+    lower = ""
+    before = "\n"
+    for phrase, separator in pairs:
+        if heading := _HEADING.search(before):
+            if heading[1] == "＜" and separator.startswith("＞"):
+                upper = phrase
+                lower = ""
+            elif heading[1] == "【" and separator.startswith("】"):
+                lower = phrase
+        found.append((upper, lower))
+        before = separator if phrase else before + separator  # no phrase: the text begins with a separator
+    return found
+
+
+def owners(pairs: Sequence[Pair], other: Sequence[Pair]) -> list[Group]:
+    """Return for each phrase its label, its subject and the words whose brackets it stands in.
+
+    Words that the `other` text lacks name no group, so that rewording them marks nothing else.
+    """
+    here = Counter(phrase for phrase, _ in pairs)
+    there = Counter(phrase for phrase, _ in other)
+    shared = {phrase for phrase in here if here[phrase] == there[phrase]}
+    label_words = {*_label_words(pairs), *_label_words(other)}
+    labels = [label if label in there else "" for label in _labels(pairs, label_words)]
+    subjects = _subjects(pairs, shared, _SUBJECT if label_words else _SUBJECT_OR_OWNER)
+    found: list[Group] = []
+    for label, subject, brackets in zip(labels, subjects, _brackets(pairs), strict=True):
+        found.append((label, subject, *(owner if owner in there else "" for owner in brackets)))
+    return found
+
+
+def _bullet(phrase: str) -> str:
+    return "" if phrase[:1].isalnum() else phrase[:1]
+
+
+def _label_words(pairs: Sequence[Pair]) -> Iterator[str]:
+    """A label is 「児童：」, 「【児童】」, 「■児童」, or the first words of a line when a list follows them."""
+    before = "\n"
+    for (phrase, separator), following in pairwise(pairs):
+        if phrase and not phrase.isdecimal():
+            heads_list = "\n" in before and _heads_list((phrase, separator), following, shape(before))
+            if heads_list or separator.startswith(("：", "】", "＞", "］")):
+                yield phrase
+            before = ""
+        before += separator
+
+
+def _labels(pairs: Sequence[Pair], words: set[str]) -> Iterator[str]:
+    """A label holds to the end of its sentence, or of its line if it shares that with its items."""
+    label = ""
+    is_inline = False
+    for phrase, separator in pairs:
+        if phrase in words:
+            label = phrase
+            is_inline = "\n" not in separator and not separator.startswith(("、", "，"))
+        yield label
+        if "。" in separator or (is_inline and "\n" in shape(separator)):
+            label = ""
+
+
+def _heads_list(pair: Pair, following: Pair, before: str) -> bool:
+    phrase, separator = pair
+    if separator.startswith(("、", "，", "・", "。", "（", "(")):
+        return False
+    is_indented = len(shape(separator)) > len(before) and "\n\n" not in separator
+    has_own_bullet = _bullet(phrase) not in ("", _bullet(following[0]))
+    return is_indented or has_own_bullet or following[1].startswith(("、", "，"))
+
+
+def _subjects(pairs: Sequence[Pair], shared: set[str], pattern: re.Pattern[str]) -> Iterator[str]:
+    subject = ""
+    for phrase, _ in pairs:
+        if phrase in shared and pattern.search(phrase):
+            subject = phrase
+        yield subject
+
+
+def _brackets(pairs: Sequence[Pair]) -> Iterator[Group]:
+    opened: list[str] = []
+    for phrase, separator in pairs:
+        yield tuple(opened)
+        owner = phrase
+        for char in separator:
+            if char in "（(〔":
+                opened.append(owner)
+            elif char in "）)〕" and opened:
+                opened.pop()
+            elif char in "。\n":
+                owner = ""

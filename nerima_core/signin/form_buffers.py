@@ -1,0 +1,68 @@
+"""Unsaved fields that the server reads back: one FormBuffer for each user and name, whichever tab sent them."""
+
+import json
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+from typing import Any
+
+from django.db.models import QuerySet
+
+from nerima_core.history import casekeys
+from nerima_core.signin.buffering import KEPT_FOR, digest
+from nerima_core.signin.models import FormBuffer
+
+_DIGEST_LENGTH = 12  # with its kind, it fits FormBuffer.opening
+
+
+class BufferKind(StrEnum):
+    """Begins `FormBuffer.opening`, where the buffer of a script has a number."""
+
+    SHEET = "sheet:"  # a 資料 or 記録票; kept until it is saved or discarded
+    REVIEW = "review:"  # expires like the buffer of any form
+
+
+@dataclass(frozen=True)
+class RowBuffer:
+    name: str
+    user_id: int
+    fields: dict[str, Any]
+    saved_at: datetime
+
+
+def keep(kind: BufferKind, user_id: int, name: str, fields: Mapping[str, object], *, at: datetime) -> None:
+    """Store `fields` in place of what that user had under `name`."""
+    typed = json.dumps(fields, ensure_ascii=False)  # an erasure looks for names in it
+    values = {"form": digest(kind + name), "sealed": casekeys.encrypt(typed), "saved_at": at}
+    FormBuffer.objects.update_or_create(user_id=user_id, opening=_opening(kind, name), defaults=values)
+
+
+def find(kind: BufferKind, user_ids: Collection[int], names: Iterable[str]) -> list[RowBuffer]:
+    """Return the buffers, oldest first, without those whose key was lost. The caller checks permission."""
+    by_opening = {_opening(kind, name): name for name in names}
+    found = []
+    for row in FormBuffer.objects.filter(user__in=user_ids, opening__in=by_opening).order_by("saved_at"):
+        try:
+            fields = json.loads(row.typed)
+        except casekeys.WardKeyMissing:
+            continue
+        found.append(RowBuffer(by_opening[row.opening], row.user_id, fields, row.saved_at))
+    return found
+
+
+def forget(kind: BufferKind, user_ids: Collection[int], name: str) -> None:
+    FormBuffer.objects.filter(user__in=user_ids, opening=_opening(kind, name)).delete()
+
+
+def of_sheets(user_ids: Collection[int]) -> QuerySet[FormBuffer]:
+    return FormBuffer.objects.filter(user__in=user_ids, opening__startswith=BufferKind.SHEET).order_by("pk")
+
+
+def expired(now: datetime) -> QuerySet[FormBuffer]:
+    """Return the buffers of all forms that have expired, the scripts' too."""
+    return FormBuffer.objects.filter(saved_at__lte=now - KEPT_FOR).exclude(opening__startswith=BufferKind.SHEET)
+
+
+def _opening(kind: BufferKind, name: str) -> str:
+    return kind + digest(name)[:_DIGEST_LENGTH]

@@ -1,0 +1,148 @@
+"""Forms that show the ordinary case, and further groups of fields after the choices that need them."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from typing import cast
+
+from django.core.exceptions import ValidationError
+from django.forms.boundfield import BoundField
+
+from nerima_core.common.conditional_fields import (
+    MOST_FOLLOW_UPS,
+    AskingRadios,
+    AskingSelect,
+    AskingWidget,
+    drop_answers,
+    is_typed,
+    keep_in_view_once_typed,
+)
+from nerima_core.web.forms import TwoColumnForm
+
+__all__ = ["AskingRadios", "AskingSelect", "ConditionalForm", "Group"]
+_MOST_NAMED = 2
+_LEFT_OVER = "left_over"
+
+
+@dataclass(frozen=True)
+class Group:
+    """The fields and the hint that some choices reveal. `after` names the field behind which they stand, if any."""
+
+    key: str
+    number: int
+    heading: str
+    fields: list[BoundField]
+    hint: str
+    after: str
+    is_folded: bool
+    marker: str  # the name by which its page says that it `needs_answer`
+
+    @property
+    def needs_answer(self) -> bool:
+        """Whether a refusal asks for one of its fields. The group is then in view and counts, whatever is chosen."""
+        errors = [error for field in self.fields for error in field.errors.as_data()]
+        return any(error.code != _LEFT_OVER for error in errors)
+
+
+class ConditionalForm(TwoColumnForm):
+    """A group with an error or a typed text is always shown.
+
+    Where no choice asks for a group, its choices are dropped, and a text that is left in it is refused.
+
+    GROUPS       the key, the heading and the fields of each group
+    GROUP_HINTS  by key, a sentence that the group shows; such a group needs no field
+    GROUP_AFTER  by key, the field that the group follows; the others follow all the fields
+    """
+
+    GROUPS: tuple[tuple[str, str, tuple[str, ...]], ...] = ()
+    GROUP_HINTS: Mapping[str, str] = {}
+    GROUP_AFTER: Mapping[str, str] = {}
+
+    def reveal(self, question: str, key: str, values: Iterable[object]) -> None:
+        """Show the group `key` while the field `question`, which has an `AskingWidget`, holds one of `values`.
+
+        A subclass may lack the group, and then shows its fields at all times.
+        """
+        keys = [group[0] for group in self.GROUPS]
+        if key not in keys:
+            return
+        number = keys.index(key) + 1
+        if number > MOST_FOLLOW_UPS:
+            raise ValueError(f"The stylesheet reveals {MOST_FOLLOW_UPS} groups at most.")
+        widget = cast(AskingWidget, self.fields[question].widget)
+        asks = dict(widget.asks)
+        for value in map(str, values):
+            asks[value] = f"{asks.get(value, '')} {number}".strip()
+        widget.asks = asks
+
+    def full_clean(self) -> None:
+        left_over = []
+        for number, (key, _, names) in enumerate(self.GROUPS, start=1):
+            if not self._is_asked(number) and self._marker(key) not in self.data:
+                fields = self._fields_of_group(names)
+                if typed := list(filter(is_typed, fields)):
+                    left_over += [(number, field) for field in typed]
+                else:
+                    drop_answers(self, fields)
+        super().full_clean()
+        for number, field in left_over:
+            self._refuse_left_over(number, field)
+
+    def _refuse_left_over(self, number: int, field: BoundField) -> None:
+        """A text that was stored with the same choices may stay, since an earlier release asked for it."""
+        questions = self._questions_of(number)
+        names = {field.name, *(question.name for question in questions)}
+        if questions and not names.isdisjoint(self.changed_data):
+            self.errors.pop(field.name, None)
+            cause = f"「{field.label}」は、「{questions[0].label}」で選択した内容には使わない欄です。"
+            message = f"{cause}空欄にするか、{_other_choice(questions[0], number)}ください。"
+            self.add_error(field.name, ValidationError(message, code=_LEFT_OVER))
+
+    def _marker(self, key: str) -> str:
+        return self.add_prefix(f"{key}-group")
+
+    def _fields_of_group(self, names: Iterable[str]) -> list[BoundField]:
+        return [self[name] for name in names if name in self.fields and not self[name].is_hidden]
+
+    def _questions_of(self, number: int) -> list[BoundField]:
+        asking = (field for field in self if isinstance(field.field.widget, AskingWidget))
+        return [field for field in asking if str(number) in " ".join(field.field.widget.asks.values()).split()]
+
+    def _is_asked(self, number: int) -> bool:
+        questions = self._questions_of(number)
+        return any(str(number) in field.field.widget.asks.get(str(field.data), "").split() for field in questions)
+
+    def is_folded(self, key: str) -> bool:
+        """Return whether the group is rare even after its choice, so that only its heading is shown."""
+        return False
+
+    @property
+    def asked_groups(self) -> list[Group]:
+        """Return the groups, as far as the form has their fields."""
+        in_view = {field.name for field in self.first_fields}
+        groups = []
+        for number, (key, heading, names) in enumerate(self.GROUPS, start=1):
+            fields = self._fields_of_group(names)
+            for field in fields:
+                keep_in_view_once_typed(field.field)
+            hint = self.GROUP_HINTS.get(key, "")
+            after = self.GROUP_AFTER.get(key, "")
+            if after not in in_view:
+                after = ""
+            if fields or hint:
+                groups.append(Group(key, number, heading, fields, hint, after, self.is_folded(key), self._marker(key)))
+        return groups
+
+    @property
+    def first_fields(self) -> list[BoundField]:
+        """Return the fields that are in no group and no section."""
+        grouped = {name for _, _, names in self.GROUPS for name in names}
+        return [field for field in super().first_fields if field.name not in grouped]
+
+
+def _other_choice(question: BoundField, number: int) -> str:
+    """Name the choices that ask for a group, unless they are many."""
+    widget = question.field.widget
+    asking = [label for value, label in widget.choices if str(number) in widget.asks.get(str(value), "").split()]
+    if not 0 < len(asking) <= _MOST_NAMED:
+        return "選択を見直して"
+    return "または".join(f"「{label}」" for label in asking) + "を選択して"

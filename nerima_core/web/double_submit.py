@@ -1,0 +1,209 @@
+"""A served form that is sent again does not do its work twice.
+
+With the same values it does nothing, and leads where it led the first time. A press that arrives during the first waits
+for it, and a refused one is not remembered. With other values it reaches its view, where `create_once` asks before a
+second row is stored. All this and the check for a stale page rest on the page token, so a signed-in POST without one is
+refused here.
+"""
+
+import json
+import logging
+import os
+from base64 import urlsafe_b64encode
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import ExitStack, contextmanager, suppress
+from hashlib import file_digest
+from pathlib import Path
+from secrets import token_hex
+from typing import Any
+from urllib.parse import urljoin
+
+from cryptography.fernet import Fernet
+from django.apps import apps
+from django.conf import settings
+from django.contrib import messages
+from django.core.cache import cache
+from django.db import DatabaseError, connection, transaction
+from django.db.models import Model
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.utils.crypto import salted_hmac
+
+from nerima_core.common.locks import advisory_lock, file_lock
+from nerima_core.common.middleware import Middleware
+from nerima_core.common.submitted_input import typed_in
+from nerima_core.common.views import htmx_redirect
+from nerima_core.history import page_tokens
+from nerima_core.history.errors import DomainError, StalePage
+from nerima_core.organization.middleware import page_action
+from nerima_core.organization.permissions import PUBLIC_PAGES
+from nerima_core.signin import buffering
+
+logger = logging.getLogger("web.second_presses")
+
+ALREADY_TAKEN = "この操作は、既に受け付けています。もう一度行う場合は、画面を開き直してから操作してください。"
+# Digests with this salt are stored, so it must not follow the module's name.
+_SALT = "nerima_core.web.second_presses"  # released
+_KEPT_SECONDS = buffering.KEPT_FOR.total_seconds()  # as long as an open form's text is
+_SET_BY_SCRIPTS = {"csrfmiddlewaretoken", buffering.FIELD}
+
+
+class AlreadyCreated(DomainError):
+    """Pressed once more, the button creates another row of what is typed."""
+
+    template = (
+        "この画面からは、既に「{}」が保存されています。修正する場合は、そのページを開いて編集してください。"
+        "入力した内容を別に保存する場合は、もう一度ボタンを押してください。"
+    )
+
+
+class AlreadyDrafted(AlreadyCreated):
+    template = (
+        "{0.department.name}には、同じ名称の下書き「{1}」が既にあります。続きを入力する場合は、一覧から開いてください。"
+        "別の下書きを作成する場合は、もう一度ボタンを押してください。"
+    )
+
+
+class Sending:
+    """One press of a button. As a wrapper of the connection, it notices whether the view writes."""
+
+    def __init__(self, request: HttpRequest) -> None:
+        sent = _sent_values(request)
+        digest = salted_hmac(_SALT, sent, algorithm="sha256").hexdigest()
+        self.key = f"press:{digest}"
+        # The URL may hold a searched name, which must not outlast its erasure. Only the same press has this key.
+        self.cipher = Fernet(urlsafe_b64encode(salted_hmac(f"{_SALT}.url", sent, algorithm="sha256").digest()))
+        self.has_written = False
+
+    def __call__(
+        self, execute: Callable[..., object], sql: str, params: object, many: bool, context: Mapping[str, object]
+    ) -> object:
+        self.has_written |= str(sql).startswith(("INSERT", "UPDATE", "DELETE"))
+        return execute(sql, params, many, context)
+
+
+class SecondPressMiddleware(Middleware):
+    def __call__(self, request: HttpRequest) -> HttpResponse:
+        with ExitStack() as until_answered:
+            vars(request)["until_answered"] = until_answered
+            response = self.get_response(request)
+            if sending := vars(request).get("sending"):
+                _remember(sending, request, response)
+        return response
+
+    def process_view(
+        self, request: HttpRequest, view: object, args: Sequence[object], kwargs: Mapping[str, object]
+    ) -> HttpResponse | None:
+        if request.method != "POST" or page_action(request) in PUBLIC_PAGES or not request.user.is_authenticated:
+            return None
+        opening = page_tokens.sent_opening(request)
+        if opening is None:
+            return render(request, "web/missing_token.html", {"typed": typed_in(request.POST)}, status=400)
+        page_tokens.keep(request, opening)
+        if "preview" in request.POST:
+            return None
+        sending = Sending(request)
+        until_answered = vars(request)["until_answered"]
+        until_answered.enter_context(_one_at_a_time(_page_digest(opening, request.path)))
+        if encrypted_url := cache.get(sending.key):
+            messages.info(request, ALREADY_TAKEN)
+            return htmx_redirect(request, sending.cipher.decrypt(encrypted_url).decode())
+        until_answered.enter_context(connection.execute_wrapper(sending))
+        vars(request)["sending"] = sending
+        return None
+
+
+def create_once[Result](
+    request: HttpRequest, create: Callable[[], Result], *, path: str = "", draft_name: str = ""
+) -> Result:
+    """Call a service that returns a new row, or a list of them. Raises AlreadyCreated where its page has made one.
+
+    The note of that is saved with the row or not at all. `path`: of a form inside another page.
+    `draft_name`: the field that names a 課's draft. Back may load the page anew, and then only the name tells.
+    """
+    opening = page_tokens.sent_opening(request)
+    if opening is None:
+        raise StalePage
+    key = f"created:{_page_digest(opening, path or request.path)}"
+    with transaction.atomic():
+        if earlier := _noted_row(key):
+            _ask_about(request, opening, earlier)
+            raise AlreadyCreated(earlier)
+        result = create()
+        row: Any = result[0] if isinstance(result, list) else result
+        if draft_name and (namesake := _namesake(row, draft_name)) and _key_of(namesake) != opening.asked_about:
+            _ask_about(request, opening, namesake)
+            raise AlreadyDrafted(namesake, getattr(namesake, draft_name))
+        cache.set(key, _key_of(row), _KEPT_SECONDS)
+    return result
+
+
+def _key_of(row: Model) -> str:
+    """Not its name, which must not outlast its erasure."""
+    return f"{row._meta.label}:{row.pk}"
+
+
+def _noted_row(key: str) -> Model | None:
+    """None also where the row was struck out since."""
+    label, _, pk = cache.get(key, "").partition(":")
+    return apps.get_model(label)._default_manager.filter(pk=pk).first() if label else None
+
+
+def _namesake(draft: Model, name: str) -> Model | None:
+    same = {field: getattr(draft, field) for field in ("department", "status", name)}
+    return type(draft)._default_manager.filter(**same).exclude(pk=draft.pk).order_by("pk").last()
+
+
+def _ask_about(request: HttpRequest, opening: page_tokens.Opening, row: Model) -> None:
+    """The response counts as another page, whose button may create a row beside `row`."""
+    page_tokens.keep(request, opening._replace(nonce=token_hex(8), asked_about=_key_of(row)))
+
+
+def _page_digest(opening: page_tokens.Opening, path: str) -> str:
+    return salted_hmac(f"{_SALT}.page", f"{opening.nonce}:{path}", algorithm="sha256").hexdigest()
+
+
+def _sent_values(request: HttpRequest) -> str:
+    """The token's random part is stored nowhere, so no guess at a typed text can be tried against the digest."""
+    fields = sorted((name, values) for name, values in request.POST.lists() if name not in _SET_BY_SCRIPTS)
+    files = []
+    for name, uploads in request.FILES.lists():
+        for upload in uploads:
+            content: Any = upload.file
+            files.append([name, upload.name, file_digest(content, "sha256").hexdigest()])
+            upload.seek(0)
+    return json.dumps([request.user.pk, request.get_full_path(), fields, files])
+
+
+@contextmanager
+def _one_at_a_time(digest: str) -> Iterator[None]:
+    """The second click of a double click waits here until the first is answered."""
+    with ExitStack() as held:
+        if connection.vendor == "postgresql":
+            held.enter_context(advisory_lock(connection, int(digest[:15], 16)))
+        else:
+            path = Path(settings.JOBS_DIR) / f"sending-{digest}"
+            with suppress(OSError):  # on a full disk the view says that it cannot save
+                path.parent.mkdir(parents=True, exist_ok=True)
+                held.enter_context(file_lock(path, os.O_CREAT))
+                held.callback(path.unlink, missing_ok=True)
+        yield
+
+
+def _remember(sending: Sending, request: HttpRequest, response: HttpResponse) -> None:
+    url = response.get("HX-Redirect") or response.get("Location")
+    if not (url and sending.has_written and request.user.is_authenticated) or _has_error_message(request):
+        return
+    encrypted_url = sending.cipher.encrypt(urljoin(request.get_full_path(), url).encode()).decode()
+    try:
+        cache.set(sending.key, encrypted_url, _KEPT_SECONDS)
+    except DatabaseError:  # the step is saved, and must not be answered as a failure
+        logger.warning("a sending could not be remembered")
+
+
+def _has_error_message(request: HttpRequest) -> bool:
+    """A button without a page of its own is refused by a message and a redirect."""
+    storage: Any = messages.get_messages(request)
+    found = any(message.level >= messages.ERROR for message in storage)
+    storage.used = False  # they are still to be shown
+    return found

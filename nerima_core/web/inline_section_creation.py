@@ -1,0 +1,129 @@
+"""A small municipality adds a 課 in the form that needs it: a name typed beside the list is added with the step.
+
+A form names such fields in `section_fields`; by default it is `department`. django/forms/field.html draws the input.
+"""
+
+from collections.abc import Callable
+from functools import wraps
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.http import HttpResponseBase
+
+from nerima_core.common.forms import ProjectForm
+from nerima_core.common.municipality import localize_lazy
+from nerima_core.history.errors import DomainError
+from nerima_core.organization import rules
+from nerima_core.organization.http import SignedInRequest
+from nerima_core.organization.models import Department, Role, User
+from nerima_core.organization.services import section_named
+
+PREFIX = "new_"
+NOTE = localize_lazy("区長の下の課として追加します。他の実施機関の課は、先に「組織」で登録します。")
+
+
+class NameForm(ProjectForm):
+    name = forms.CharField(label="一覧にない課の名称", max_length=80)
+
+
+def may_add(user: User) -> bool:
+    """Whoever does the office's work and keeps the chart too."""
+    return rules.may(user, "edit_organization") and Role.OFFICE in user.roles_today
+
+
+def _is_redirect(response: HttpResponseBase) -> bool:
+    return response.has_header("Location") or response.has_header("HX-Redirect")
+
+
+class NewSections:
+    """For one request: `run` its handler, and build its form with `form`."""
+
+    def __init__(self, request: SignedInRequest) -> None:
+        self.request = request
+        self.added: dict[str, Department] = {}  # by their values in a list
+
+    def run[Result](self, handler: Callable[[], Result], is_taken: Callable[[Any], bool] = _is_redirect) -> Result:
+        """What was added stays only if the step is taken."""
+        if not any(name.startswith(PREFIX) and text for name, text in self.request.POST.items()):
+            return handler()
+        with transaction.atomic():
+            response = handler()
+            if self.added and not is_taken(response):
+                transaction.set_rollback(True)
+                return response
+        for section in self.added.values():
+            messages.success(self.request, f"「{section.name}」を組織に追加しました。")
+        return response
+
+    def form[Form: forms.BaseForm](self, make: Callable[[], Form]) -> Form:
+        """`make` is called again after an addition, because a form reads its choices when it is built."""
+        form = make()
+        if not (fields := _section_fields(form)) or not may_add(self.request.user):
+            return form
+        typed = {name: self.request.POST.get(PREFIX + form.add_prefix(name), "").strip() for name in fields}
+        chosen, faults = {}, {}
+        for name in (name for name, text in typed.items() if text and form.is_bound):
+            try:
+                chosen[form.add_prefix(name)] = self._section(typed[name], form[name])
+            except (DomainError, ValidationError) as refusal:
+                faults[name] = " ".join(getattr(refusal, "messages", [str(refusal)]))
+        if chosen:
+            form = make()
+            form.data = data = form.data.copy()  # type: ignore[attr-defined]
+            for name, value in chosen.items():
+                data[name] = value
+        for name, field in _section_fields(form).items():
+            field.addition = {"name": PREFIX + form.add_prefix(name), "value": typed.get(name, ""), "note": NOTE}
+            if self.added:  # a page is drawn only where the addition is rolled back
+                field.widget.choices = [one for one in _flat(field) if str(one[0]) not in self.added]
+            if name in faults:
+                _refuse(field, faults[name])
+        return form
+
+    def _section(self, name: str, field: forms.BoundField) -> str:
+        unchosen = [None, "", field.initial, *(value for value, _ in _flat(field.field)[:1])]
+        if str(field.data) not in {str(getattr(one, "pk", one)) for one in unchosen}:
+            raise ValidationError("課の選択と「一覧にない課の名称」の入力は、どちらか一方にしてください。")
+        if not (named := NameForm({"name": name})).is_valid():
+            raise ValidationError(named.errors.as_data()["name"])
+        before = set(Department.objects.values_list("pk", flat=True))
+        section = section_named(name, actor=self.request.user)
+        if section.pk not in before:
+            self.added[str(section.pk)] = section
+            self.request.user.forget_departments()
+        return str(section.pk)
+
+
+def adds_sections[Response: HttpResponseBase](view: Callable[..., Response]) -> Callable[..., Response]:
+    """For a function view, which gets its `NewSections` as `sections`."""
+
+    @wraps(view)
+    def run[Result](request: SignedInRequest, *args: object, **kwargs: object) -> Response:
+        sections = NewSections(request)
+        return sections.run(lambda: view(request, *args, sections=sections, **kwargs))
+
+    return run
+
+
+def _section_fields(form: forms.BaseForm) -> dict[str, Any]:
+    found = {name: form.fields.get(name) for name in getattr(form, "section_fields", ["department"])}
+    return {name: one for name, one in found.items() if one and type(one.widget) is forms.Select and not one.disabled}
+
+
+def _flat(field: forms.Field) -> list[tuple[Any, Any]]:
+    """Its choices, without their groups."""
+    choices = field.widget.choices  # type: ignore[attr-defined]
+    return [one for value, label in choices for one in (label if isinstance(label, list) else [(value, label)])]
+
+
+def _refuse(field: forms.Field, message: str) -> None:
+    """Whether or not something is chosen. `add_error` would validate the form before its view has finished it."""
+
+    def validator(value: object) -> None:
+        raise ValidationError(message)
+
+    field.required, field.error_messages["required"] = True, message
+    field.validators.append(validator)

@@ -1,0 +1,92 @@
+"""The cells of a register's sheet, for the pages that draw it with a margin (templates/web/margin_sheet.html)."""
+
+from dataclasses import dataclass
+from functools import cached_property
+from html import unescape
+
+from django.db.models import Model
+from django.utils import timezone
+from django.utils.html import strip_tags
+
+from nerima_core.printing import request_layouts, sheets
+from nerima_core.printing.cells import PrintedRow
+from nerima_core.printing.layout_validation import WORDING_ERRORS
+
+
+@dataclass(frozen=True)
+class Cell:
+    """One row of the official form."""
+
+    row: PrintedRow
+
+    @property
+    def key(self) -> str:
+        return self.row.field
+
+    @property
+    def label(self) -> str:
+        return "".join(line.text for line in self.row.label)
+
+    @cached_property
+    def text(self) -> str:
+        """Return what it prints as plain text, without the boxes that are not ticked."""
+        content = self.row.content
+        if self.row.kind == "boxes":
+            return "".join(digit or "-" for digit in content).strip("-")
+        if self.row.kind == "options":
+            return "、".join(_plain(option.text) for option in content if option.ticked)
+        if self.row.kind == "blocks":
+            return "\n".join(f"{block.heading}\n{_plain(block.text)}" for block in content)
+        return "\n".join(map(_plain, content))
+
+
+@dataclass(frozen=True)
+class SheetCells:
+    code: str
+    form_label: str
+    title: str
+    note: str  # the line above the table, which marks a change or an end
+    cells: list[Cell]
+
+
+def read_sheet(code: str, version: Model, baseline: Model | None = None) -> SheetCells:
+    """Return a version's sheet as it prints today, marked where it differs from `baseline`.
+
+    The versions must be loaded as the sheet's `values` needs them.
+    """
+    sheet = sheets.get(code)
+    layout = sheets.layout_for(sheet, version, today=timezone.localdate())
+    earlier = sheet.values(baseline) if baseline else None
+    return cells_of(sheet, sheet.values(version), layout.as_mapping(), earlier)
+
+
+def former_texts(code: str, version: Model, earlier: Model) -> dict[str, str]:
+    """Return what `earlier` said in each cell whose values differ. Both fill one layout, so a newer one marks none."""
+    sheet = sheets.get(code)
+    layout = sheets.layout_for(sheet, version, today=timezone.localdate()).as_mapping()
+    before = sheet.values(earlier)
+    texts = {cell.key: cell.text for cell in cells_of(sheet, before, layout).cells}
+    cells = cells_of(sheet, sheet.values(version), layout, before).cells
+    return {
+        cell.key: texts.get(cell.key, "") for cell in cells if cell.row.changed and texts.get(cell.key) != cell.text
+    }
+
+
+def cells_of(
+    sheet: sheets.Sheet, values: sheets.Values, layout: sheets.Layout, baseline: sheets.Values | None = None
+) -> SheetCells:
+    """Fill a layout without a query. Raises BrokenLayout for a stored wording that cannot be filled."""
+    try:
+        context = sheet.context(values, layout, baseline)
+    except WORDING_ERRORS as error:
+        if refusal := request_layouts.refusal_of(layout):
+            raise refusal from error
+        raise
+    # A sheet that nests rows on paper, or has an annex, lists them flat as `cells`.
+    cells = [Cell(row) for row in context.get("cells") or context["rows"]]
+    heading = context["sheet"]
+    return SheetCells(sheet.code, heading["form_label"], heading["title"], context.get("end", ""), cells)
+
+
+def _plain(html: str) -> str:
+    return unescape(strip_tags(html))

@@ -1,0 +1,53 @@
+"""The response to a step that only the row's present state refuses: mostly one that was already taken."""
+
+from django.db.models import Model
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+
+from nerima_core.common.municipality import localize
+from nerima_core.common.submitted_input import typed_in
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+
+
+def answer_late(request: HttpRequest, refusal: rules.NotPermitted) -> HttpResponse | None:
+    """Return 409 with the state, a link and what was typed; None if the user could not take the step in any state."""
+    user = request.user
+    if refusal.row is None or not isinstance(user, User):
+        return None
+    row = type(refusal.row)._default_manager.filter(pk=refusal.row.pk).first()
+    if row is None or not rules.is_refused_by_state(user, refusal.action, row):
+        return None
+    case, state = _state_of(row)
+    linked = _first_visible(user, [case, row])
+    if linked is None:
+        return None
+    context = {
+        "heading": localize(rules.RULES[refusal.action].label),
+        "noun": case._meta.verbose_name,
+        "state": state,
+        "row": linked,
+        "row_noun": linked._meta.verbose_name,
+        "typed": typed_in(request.POST),
+    }
+    return render(request, "web/late_step.html", context, status=409)
+
+
+def _state_of(row: Model) -> tuple[Model, str]:
+    """Return the row whose state the permission table reads, such as a paper's proposal, and that state's label."""
+    for parent in getattr(row, "STATUS_PATH", "status").split("__")[:-1]:
+        row = getattr(row, parent)
+    if hasattr(row, "shown_state"):
+        return row, str(row.shown_state.label)
+    if hasattr(row, "get_status_display"):
+        return row, str(row.get_status_display())
+    return row, ""
+
+
+def _first_visible(user: User, rows: list[Model]) -> Model | None:
+    """A department may see its part of a case, such as a referral, without the case."""
+    for row in rows:
+        action = f"view_{row._meta.model_name}"
+        if action in rules.RULES and rules.may_on(user, action, row):
+            return row
+    return None

@@ -1,0 +1,197 @@
+"""Makes one row of the tasks of one case, and one of many tasks of one kind."""
+
+from collections import Counter, defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import NamedTuple
+from urllib.parse import urlencode
+
+from django.urls import reverse
+
+from nerima_core.web.tasks import Priority, TaskSource
+from nerima_core.web.tasks.sources import MANY
+from nerima_privacy.home.worklist.manager_tasks import with_approvals_for_duties
+from nerima_privacy.home.worklist.rows import Tier, WorklistRow, urgency
+
+ROWS = 50
+LEAST_SHOWN = 2  # of one source, so that a long one hides no other
+
+
+class Batch(NamedTuple):
+    """What one source gives to one pile."""
+
+    source: TaskSource
+    rows: list[WorklistRow]  # the most urgent first
+    unread: Sequence[int] = ()  # the ranks of the tasks that were only counted
+    departments: Sequence[str] = ()  # by rank, where known
+
+
+@dataclass(frozen=True)
+class RowGroup:
+    """The rows that are shown, and by source how many more tasks there are."""
+
+    rows: list[WorklistRow]
+    rest: Counter[TaskSource]
+
+    @property
+    def more(self) -> int:
+        return self.rest.total()
+
+    @property
+    def total(self) -> int:
+        return sum(row.size for row in self.rows) + self.more
+
+    @cached_property
+    def current(self) -> RowGroup:
+        """Return the part that is not folded. Only that part is ever cut short."""
+        return RowGroup([row for row in self.rows if row.is_current], self.rest)
+
+    @property
+    def urls(self) -> list[tuple[str, str]]:
+        """Return the page and the form of each row that a single step settles."""
+        rows = [row for row in self.rows if not (row.folded or row.following or row.source.has_further_steps)]
+        return [(row.task.url, row.task.step_url) for row in rows]
+
+    @property
+    def lists(self) -> dict[str, str]:
+        """Return the titles of the lists that have the rest, by their URLs."""
+        return {str(source.list_url): source.title for source in self.rest if source.list_url}
+
+
+def by_week(batch: Batch) -> list[Batch]:
+    """Split a batch, so that a shared row has only this week's tasks, only later ones or only housekeeping.
+
+    A source reads the most urgent first, so the unread tasks go with the last one that was read.
+    """
+    parts: dict[tuple[bool, bool], list[WorklistRow]] = defaultdict(list)
+    for row in batch.rows:
+        parts[row.is_current, row.priority is Priority.HOUSEKEEPING].append(row)
+    if len(parts) <= 1:
+        return [batch]
+    *others, last = sorted(parts.values(), key=_last_rank)
+    return [*(batch._replace(rows=rows, unread=()) for rows in others), batch._replace(rows=last)]
+
+
+def _last_rank(rows: list[WorklistRow]) -> int:
+    """A hand-over is a row whatever its day, so it says nothing of the tasks behind it."""
+    return max((row.rank for row in rows if not row.task.is_handed_over), default=-1)
+
+
+def pile_of(batches: Sequence[Batch], room: int) -> RowGroup:
+    """Return the rows, the most urgent first."""
+    by_case: dict[str, list[WorklistRow]] = defaultdict(list)
+    rest: Counter[TaskSource] = Counter()
+    long_batches = []
+    for batch in batches:
+        single = batch.rows
+        if foldable := _foldable(batch):
+            long_batches.append(batch._replace(rows=foldable))
+            single = [row for row in batch.rows if _keeps_its_row(row, batch)]
+        else:
+            rest[batch.source] += len(batch.unread)
+        for row in single:
+            by_case[row.task.case].append(row)
+    rows = []
+    for batch in long_batches:
+        left = []
+        for row in batch.rows:
+            if row.task.case in by_case:
+                by_case[row.task.case].append(row)
+            else:
+                left.append(row)
+        if left:
+            rows.append(_folded(batch._replace(rows=left), room))
+        else:
+            rest[batch.source] += len(batch.unread)
+    for of_case in by_case.values():
+        rows += _case_rows(with_approvals_for_duties(of_case))
+    return _cut_short(rows, rest, room)
+
+
+def _cut_short(rows: list[WorklistRow], rest: Counter[TaskSource], room: int) -> RowGroup:
+    """Keep `room` rows, besides the legal ones and the user's own later tasks, which are folded anyway."""
+    kept: list[WorklistRow] = []
+    others: list[WorklistRow] = []
+    for row in rows:
+        can_be_cut = row.task.is_awaited or (row.is_current and not row.is_prompt and not row.is_returned)
+        (others if can_be_cut else kept).append(row)
+    others.sort(key=lambda row: (row.rank >= LEAST_SHOWN and not row.folded, urgency(row)))
+    for row in others[room:]:
+        rest[row.source] += row.size
+    return RowGroup(sorted(kept + others[:room], key=urgency), +rest)
+
+
+def _case_rows(rows: list[WorklistRow]) -> list[WorklistRow]:
+    """Return the row of the most urgent deed, which the others follow, and one for each other pressing duty.
+
+    A deed that two sources name appears once, with the deadline of either. It is a row if either is.
+    """
+    deeds: list[WorklistRow] = []
+    for row in sorted(rows, key=lambda row: (row.task.countdown is None, not row.source.is_legal, row.source.order)):
+        twin = next((place for place, deed in enumerate(deeds) if _is_same_deed(row, deed)), None)
+        if twin is None:
+            deeds.append(row)
+        elif row.is_current and not deeds[twin].is_current:
+            deeds[twin] = deeds[twin]._replace(task=replace(deeds[twin].task, begins_on=row.source.day))
+    first, *others = sorted(deeds, key=_place_in_case)
+    following = [row for row in others if not row.is_pressing_duty]
+    return [first._replace(following=following), *(row for row in others if row.is_pressing_duty)]
+
+
+def _place_in_case(row: WorklistRow) -> tuple[object, ...]:
+    return not row.is_current, row.priority is Priority.HOUSEKEEPING, row.source.is_last_step, urgency(row)
+
+
+def _is_same_deed(row: WorklistRow, other: WorklistRow) -> bool:
+    return row.source is not other.source and row.task.key == other.task.key
+
+
+def _keeps_its_row(row: WorklistRow, batch: Batch) -> bool:
+    """An import can raise one legal duty for hundreds of files. More than the home reads share a row."""
+    if row.tier is Tier.LEGAL or row.is_returned:
+        return True
+    return row.is_prompt and not row.task.is_awaited and not (batch.unread and row.source.priority is Priority.PROMPT)
+
+
+def _foldable(batch: Batch) -> list[WorklistRow]:
+    """Return the rows to fold. Two are enough where their 課 have no account."""
+    rows = [row for row in batch.rows if not _keeps_its_row(row, batch)]
+    most = 1 if _is_unattended(batch) else MANY
+    if len(rows) <= most and not batch.unread:
+        return []
+    return rows
+
+
+def _is_unattended(batch: Batch) -> bool:
+    return all(row.task.is_unattended for row in batch.rows)
+
+
+def _folded(batch: Batch, room: int) -> WorklistRow:
+    """Return one row in the place of the most urgent, whose link lists just these tasks."""
+    first = batch.rows[0]
+    ranks = [*(row.rank for row in batch.rows), *batch.unread]
+    if len(ranks) == 1:
+        return first
+    query = {"source": batch.source.code, "row": first.task.key}
+    if room > ROWS:
+        query["more"] = "1"
+    url = reverse("home", query=query)
+    task = replace(
+        first.task,
+        title=f"{first.task.title}　ほか{len(ranks) - 1:,}件",
+        url=url,
+        step_url="",
+        button=f"{len(ranks):,}件を表示",
+        detail="担当する課に、処理できるアカウントがありません。" if _is_unattended(batch) else "",
+    )
+    return first._replace(task=task, folded=ranks, departments=_shares(batch, ranks, url))
+
+
+def _shares(batch: Batch, ranks: list[int], url: str) -> list[tuple[str, int, str]]:
+    if not batch.departments:
+        return []
+    counts = Counter(batch.departments[rank] for rank in ranks)
+    if len(counts) == 1:
+        return []
+    return [(name, count, f"{url}&{urlencode({'department': name})}") for name, count in counts.most_common() if name]

@@ -1,0 +1,63 @@
+"""The press releases that stand on the pages of incidents, as plain texts."""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import Q
+
+from incidents.models import ReleasePosting, Statement, Style
+from incidents.publication.postings import posted_releases
+from incidents.statements import sheets
+from incidents.statements.joint_releases import incidents_of
+from incidents.timeline import printed_rows
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_core.printing.prose.typesetting import TypesetBlock, pieces
+
+
+@dataclass(frozen=True)
+class Section:
+    heading: str
+    text: str
+    style: str
+    opens_text: bool  # whether the page heads it 本文, where it has no heading
+
+    @property
+    def rows(self) -> Sequence[printed_rows.Row]:
+        return printed_rows.read(self.text) if self.style == Style.TIMELINE else []
+
+    @property
+    def pieces(self) -> list[TypesetBlock]:
+        return list(pieces(clean(self.text)))
+
+
+@dataclass(frozen=True)
+class Release:
+    title: str
+    sent_on: date | None
+    sections: Sequence[Section]
+
+
+def of_incidents(keys: Collection[int]) -> dict[int, list[Release]]:
+    """Return each incident's releases, the newest first."""
+    papers = posted_releases().filter(Q(incident__in=keys) | Q(joint__incident__in=keys)).distinct().with_dispatch()
+    found = defaultdict(list)
+    for paper in papers.prefetch_related("sections", "joint").order_by("-issued_on", "-pk"):
+        for key in (paper.incident_id, *(joint.incident_id for joint in paper.joint.all())):
+            found[key].append(_release(paper))
+    return found
+
+
+def incident_keys(postings: Sequence[ReleasePosting]) -> list[int]:
+    return [incident.pk for posting in postings for incident in incidents_of(posting.statement)]
+
+
+def _release(paper: Statement) -> Release:
+    printed = [section for section in sheets.values(paper)["sections"] if section["text"].strip()]
+    sections: list[Section] = []
+    for row in printed:
+        is_below_head = bool(sections) and sections[-1].style == Style.HEAD
+        opens_text = is_below_head or paper.account_version_id is None  # as an earlier release has shown it
+        sections.append(Section(row["heading"], row["text"], row["style"], opens_text))
+    return Release(paper.title, paper.sent_on, sections)

@@ -1,0 +1,68 @@
+"""What residents could read of an activity before it was called off or struck out. Only the trail has it."""
+
+from collections.abc import Iterator
+from datetime import date, datetime
+from itertools import groupby, pairwise
+from typing import NamedTuple
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef
+from django.utils import timezone
+
+from nerima_core.history.cancellations import LATE_CALL_OFF, STRIKE_DUPLICATE, CallOff, call_off_in
+from nerima_privacy.public.models import PublicPolicy
+from registry.activities import sheets
+from registry.activities.models import ActivityVersion
+
+_ACTIONS = (LATE_CALL_OFF, STRIKE_DUPLICATE)
+
+
+class Retraction(NamedTuple):
+    """`former` is the version that a called-off change had replaced, as it read then."""
+
+    call_off: CallOff
+    version: ActivityVersion
+    former: ActivityVersion | None = None
+
+
+def has_retractions() -> Exists:
+    """Return an annotation for versions, which saves most pages the reading of the trail."""
+    return Exists(ActivityVersion.history.filter(activity=OuterRef("activity"), action__in=_ACTIONS))
+
+
+def retractions(key: UUID) -> Iterator[Retraction]:
+    """Yield the starts, changes and abolitions that were public when they were called off."""
+    versions = sheets.printable().filter(has_retractions(), activity__token=key).in_bulk()
+    trail = ActivityVersion.history.filter(id__in=versions).order_by("id", "history_id")
+    abolitions = {version.abolished_on for version in versions.values()}  # one holds again if its call-off is undone
+    for pk, states in groupby(trail, key=lambda state: state.id):
+        for before, after in pairwise(states):
+            if after.action not in _ACTIONS:
+                continue
+            moment = after.history_date
+            call_off = call_off_in([before, after])
+            is_revived = after.valid_from and after.action == LATE_CALL_OFF and not after.abolished_on
+            if call_off and not before.moved and _was_public(before.valid_from, moment):
+                yield Retraction(call_off, versions[pk], _as_it_read(before.replaces_id, moment))
+            elif is_revived and before.abolished_on not in abolitions and _was_public(before.abolished_on, moment):
+                call_off = CallOff("廃止", before.abolished_on, timezone.localdate(moment), is_duplicate=False)
+                yield Retraction(call_off, versions[pk])
+
+
+def _was_public(since: date | None, moment: datetime) -> bool:
+    day = timezone.localdate(moment)
+    if since is None or since > day:
+        return False
+    entered = PublicPolicy.history.filter(history_date__lte=moment).exclude(activity_fields=[])
+    return PublicPolicy.objects.as_of(day).filter(pk__in=entered.values("id")).exists()
+
+
+def _as_it_read(pk: int | None, moment: datetime) -> ActivityVersion | None:
+    """A later correction must not make a private change look like a public one."""
+    if pk is None:
+        return None
+    version: ActivityVersion = sheets.printable().get(pk=pk)
+    state = version.history.filter(history_date__lte=moment).latest("history_id")
+    for field in version._meta.concrete_fields:
+        setattr(version, field.attname, getattr(state, field.attname, getattr(version, field.attname)))
+    return version

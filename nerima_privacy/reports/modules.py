@@ -1,9 +1,0 @@
-"""The module 運用状況."""
-
-from nerima_core.organization.modules import Module, register
-from nerima_core.web.menu import routes_of
-
-_NAMES = {*routes_of("annual_report"), "annual-report", "publish_reports", "publicpolicy.publishes_reports"}
-_REGISTERS = ("activities", "files", "requests", "incidents")
-
-register(Module("report", "運用状況の公表", 50, _NAMES, _REGISTERS, words="運用状況"))

@@ -1,0 +1,38 @@
+"""How a 事務 stops fitting (`registry.consistency`)."""
+
+from datetime import date, timedelta
+from typing import Any
+
+from django.db.models import Prefetch, QuerySet
+
+from nerima_core.common.municipality import localize
+from nerima_core.organization.models import Department
+from oversight.assessments.models import AssessedWork, WorkDepartment
+from registry.activities.consistency.dependent_rows import Leftovers
+from registry.activities.consistency.rules import OFFICE, Inconsistency, register, remedy
+from registry.activities.models import ActivityVersion
+
+
+@register
+class WorksOfAbolished(Leftovers):
+    """A department names another activity, or the office ends the 事務."""
+
+    code, noun, model = "abolished-assessment", "特定個人情報保護評価", AssessedWork
+    advice = "事務を続ける場合は、業務登録の指定を変更してください。"
+    notice = timedelta()  # an end is entered when it has come
+
+    def hanging_on(self, activities: Any, day: date) -> QuerySet:
+        return AssessedWork.objects.standing().filter(activity__in=activities, ended_on=None)
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        shares = WorkDepartment.objects.standing().exclude(department=None).select_related("department__parent")
+        return rows.prefetch_related(Prefetch("departments", shares, to_attr="shares"))
+
+    def leftover(self, misfit: Inconsistency, abolished: ActivityVersion) -> None:
+        misfit.for_office, misfit.waits_for, work = True, OFFICE, misfit.row
+        misfit.words += localize("事務の終了は、情報公開課が登録します。")
+        end = remedy("事務の終了を登録", "end_assessed_work", work)
+        misfit.remedies = [end, remedy("業務登録の指定を変更", "edit_assessed_work", work)]
+
+    def departments_of(self, row: Any) -> list[Department]:
+        return [share.department for share in row.shares]

@@ -1,0 +1,42 @@
+"""The office is notified when a round's next step becomes its own; the departments by
+`permissions.notified_actions`.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date
+
+from nerima_core.history.write_context import Actor
+from nerima_core.notices.mail_text import mailable
+from nerima_core.notices.models import Notice
+from nerima_core.notices.services import mark_read, tell
+from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.models import Role
+from oversight.assessments import procedure
+from oversight.assessments.models import Assessment, AssessmentPolicy
+
+# No task source has this code: a round's task goes on with the next step, so its notice is marked as read here.
+_STEP = "assessment_step"
+
+
+@contextmanager
+def handing_on(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
+    """Around a write to the round or to its 評価書."""
+    before = _step_of_the_office(row.pk, on)
+    yield
+    if (step := _step_of_the_office(row.pk, on)) == before:
+        return
+    mark_read(Notice.objects.filter(tasks=Notice.task_key(_STEP, row)).values_list("pk", flat=True))
+    for user in holders([Role.OFFICE], on) if step and actor.pk else ():
+        if user.pk != actor.pk:
+            tell(user, mailable(f"{row}のつぎの手順は、{step}です。"), row.work.get_absolute_url(), [(_STEP, row)])
+
+
+def _step_of_the_office(pk: int, on: date) -> str:
+    """By the stored round."""
+    if procedure.to_review(on).filter(pk=pk).exists():
+        return procedure.REVIEW.label
+    row = Assessment.objects.running().filter(pk=pk).first()
+    step = row and procedure.next_step(row, AssessmentPolicy.objects.as_of(on).first(), on)
+    is_ready = row and step and step.field == "submitted_on" and (row.reviewed_on or not procedure.missing_sheets(row))
+    return step.label if step and is_ready else ""

@@ -1,0 +1,33 @@
+"""The keyword is sought in subjects and values. Where it names a person, an action or a field, the page offers that."""
+
+from collections.abc import Iterable
+from functools import partial
+from typing import NamedTuple
+
+from django.http import QueryDict
+
+from nerima_core.common.text import name_key
+from nerima_core.common.views import query_string_with
+from oversight.audits.trail.action_labels import action_labels
+from oversight.audits.trail.field_labels import is_in_a_label
+
+
+class OtherSearch(NamedTuple):
+    words: str
+    url: str
+
+
+def other_searches(query: QueryDict, keyword: str, accounts: Iterable[tuple[str, str]]) -> list[OtherSearch]:
+    """`accounts` are user names and names. The other conditions of `query` stay."""
+    key = name_key(keyword)
+    url = partial(query_string_with, query, q="", older="", newer="", page="")
+    offers = {
+        "who": ("操作者", any(key == name_key(username) or key in name_key(name) for username, name in accounts)),
+        "action": ("操作", any(key in name_key(label) for label in action_labels())),
+        "field": ("変更項目", is_in_a_label(keyword)),
+    }
+    return [
+        OtherSearch(f"{label}が「{keyword}」の変更", url(**{name: keyword}))
+        for name, (label, is_meant) in offers.items()
+        if is_meant and not query.get(name)
+    ]

@@ -1,0 +1,105 @@
+"""What hangs on an activity, and is left over when that is abolished."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+
+from django.db.models import Model, QuerySet
+from django.utils import timezone
+
+from nerima_core.common.wareki import format_date
+from nerima_core.organization import rules as permissions
+from nerima_core.organization.models import Department, User
+from registry.activities.consistency.rules import Inconsistency, Rule, all_rules
+from registry.activities.models import ActivityVersion
+
+
+class Leftovers(Rule):
+    """A rule about rows that go on after the abolition of an activity that they name."""
+
+    label, audited_in = "業務の廃止", "activities"
+    relation = "業務"  # what the activity is to the row
+    advice: str
+    notice = timedelta(days=30)  # so long before the abolition they become tasks, since ending them takes time
+    is_foreseen = True
+
+    def hanging_on(self, activities: Any, day: date) -> QuerySet:
+        """The rows that name one of `activities` (keys, or a queryset of keys) and are not over on `day`."""
+        raise NotImplementedError
+
+    def links(self, rows: Sequence[Any]) -> Iterable[tuple[int, int]]:
+        """The keys of each row and of each activity that it names."""
+        return [(row.pk, row.activity_id) for row in rows]
+
+    def leftover(self, misfit: Inconsistency, abolished: ActivityVersion) -> None:
+        """Fill in the remedies and whatever else depends on the row."""
+
+    def rows(self, day: date) -> QuerySet:
+        return self.hanging_on(self._abolished(day).values("activity"), day)
+
+    def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Inconsistency]:
+        links, named = set(self.links(rows)), defaultdict(list)
+        abolished = {one.activity_id: one for one in self._abolished(day).filter(activity__in={pk for _, pk in links})}
+        for pk, activity in sorted(link for link in links if link[1] in abolished):
+            named[pk].append(abolished[activity])
+        for row in rows:
+            until = getattr(row, "valid_to", None) or date.max
+            if causes := [one for one in named[row.pk] if one.abolished_on < until]:
+                yield self._misfit(row, causes, day)
+
+    def _misfit(self, row: Any, causes: list[Any], day: date) -> Inconsistency:
+        words = "".join(
+            f"{self.relation}「{one.name}」は、{format_date(one.abolished_on)}に"
+            + ("廃止されます。" if one.abolished_on > day else "廃止されています。")
+            for one in causes
+        )
+        since = max(min(one.abolished_on for one in causes), getattr(row, "valid_from", None) or date.min)
+        misfit = Inconsistency(
+            self, row, words + self.advice, [f"{one.activity_id} {one.abolished_on}" for one in causes], since
+        )
+        self.leftover(misfit, causes[0])
+        return misfit
+
+    def _abolished(self, day: date) -> QuerySet:
+        return ActivityVersion.objects.filter(abolished_on__lte=day + self.notice)
+
+
+@dataclass(frozen=True)
+class DependentRow:
+    """A row that would be left over."""
+
+    title: str
+    url: str
+    departments: str
+
+
+def hanging_on(user: User, activity: int, day: date) -> list[DependentRow]:
+    """For the page of an abolition: what is not over on `day`, as far as the user may see it."""
+    lines = {}
+    for rule in _rules():
+        view = f"view_{rule.model._meta.model_name}"
+        for row in rule.read(permissions.permitted(rule.hanging_on([activity], day), user, view).order_by("pk")):
+            names = "、".join(one.full_name for one in rule.departments_of(row))
+            lines[rule.url_of(row)] = DependentRow(rule.title_of(row), rule.url_of(row), names)
+    return list(lines.values())
+
+
+def concerned(version: ActivityVersion, on: date) -> list[Department]:
+    """The activity's department and those with something that hangs on it, for an abolition from `on`.
+
+    Asked of the day before, so that an undo also reaches a department that has ended its record meanwhile.
+    """
+    rows = hung_on(version.activity_id, on)
+    return list(dict.fromkeys([version.department, *(one for rule, row in rows for one in rule.departments_of(row))]))
+
+
+def hung_on(activity: int, on: date) -> list[tuple[Leftovers, Model]]:
+    """What hung on the activity before its abolition from `on`, whoever's it is."""
+    day = min(on - timedelta(days=1), timezone.localdate())
+    return [(rule, row) for rule in _rules() for row in rule.read(rule.hanging_on([activity], day))]
+
+
+def _rules() -> list[Leftovers]:
+    return [rule for rule in all_rules().values() if isinstance(rule, Leftovers)]

@@ -1,0 +1,178 @@
+"""What the rules find: for departments, for a user, and for the page of one row."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import lru_cache, partial
+from typing import Any
+
+from django.db.models import Exists, OuterRef, QuerySet
+
+from nerima_core.common import municipality
+from nerima_core.history.result_cache import Probes, ResultCache
+from nerima_core.history.write_context import Actor
+from nerima_core.organization import features
+from nerima_core.organization import rules as permissions
+from nerima_core.organization.models import Role, User
+from nerima_core.web.tasks.sources import USERS_A_DAY
+from nerima_core.web.tasks.start_dates import first_written
+from registry.activities.consistency.rules import Inconsistency, Remedy, Rule, all_rules
+from registry.activities.models import Dismissal
+
+OWN = "own"
+WATCHED = "watched"
+_SUSPECTS = Probes(room=USERS_A_DAY)
+_APPLYING: ResultCache[list[Rule]] = ResultCache(room=USERS_A_DAY)
+_FOUND: ResultCache[list[Inconsistency]] = ResultCache(room=USERS_A_DAY)
+_SIFTED: ResultCache[Mapping[int, Sequence[Any]]] = ResultCache(room=USERS_A_DAY)
+
+
+def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> list[Inconsistency]:
+    """The misfits among some of each rule's `rows`, dismissed ones too; a query a rule, and few for what it finds."""
+    return _with_dismissals([one for rule, rows in asked for one in _misfits(rule, rows, day, reader)])
+
+
+def _misfits(rule: Rule, rows: QuerySet, day: date, reader: Actor) -> list[Inconsistency]:
+    suspects = _read_whole(rule, rows, day, reader)
+    return list(rule.misfits(suspects, day)) if suspects else []
+
+
+def _read_whole(rule: Rule, rows: QuerySet, day: date, reader: Actor) -> list[Any]:
+    same = rule.model.objects.filter(pk=OuterRef("pk"))
+    is_visible = Exists(permissions.permitted(same, reader, f"view_{rule.model._meta.model_name}"))
+    # A page's lookup may join a row more than once.
+    read = dict.fromkeys(rule.read(rows.annotate(is_visible=is_visible).order_by("pk")))
+    # Asked here too, so that lists, pages and homes agree.
+    return [row for row in read if rule.may_apply(row, day)]
+
+
+def _with_dismissals(found: list[Inconsistency]) -> list[Inconsistency]:
+    standing = Dismissal.objects.filter(rule__in={one.rule.code for one in found}, is_undone=False)
+    dismissals = {(one.rule, one.case, one.fact): one for one in standing}
+    return [one if one.is_blocking else replace(one, dismissal=dismissals.get(one.key)) for one in found]
+
+
+def of_departments(departments: Collection[int] | None, day: date, reader: Actor) -> list[Inconsistency]:
+    """Of these departments, or with None of all; without mere warnings."""
+    asked = [(rule, _owned(rule, departments, day)) for rule in _suspects(departments, day, {})]
+    return [one for one in find(asked, day, reader) if one.since is not None]
+
+
+def _owned(rule: Rule, departments: Collection[int] | None, day: date) -> QuerySet:
+    return _rows(rule, day) if departments is None else _rows(rule, day).filter(rule.model.owned_by(departments))
+
+
+def _suspects(departments: Collection[int] | None, day: date, trail: dict[int, Any]) -> list[Rule]:
+    """Return the rules that are worth asking, since most find nothing on most days."""
+    rules = [rule for rule in all_rules().values() if _is_on(rule)]
+    if departments is not None:
+        applying = set()
+        for model in dict.fromkeys(rule.model for rule in rules):
+            key = (model, frozenset(departments), day)
+            applying.update(_APPLYING.get(key, partial(_applying_rules, model, departments, day), trail))
+        rules = [rule for rule in rules if rule in applying]
+    # Whether a rule has any row is asked of the whole ward, so that all users share the answer and its SQL.
+    found = _SUSPECTS.with_rows([_rows(rule, day) for rule in rules], trail)
+    return [rule for rule in rules if _rows(rule, day) in found]
+
+
+def _applying_rules(model: Any, departments: Collection[int], day: date) -> list[Rule]:
+    rules = [rule for rule in all_rules().values() if rule.model is model]
+    columns = {column for rule in rules for column in rule.columns}
+    rows = list(model.objects.filter(model.owned_by(departments)).only("pk", *columns).order_by())
+    return [rule for rule in rules if any(rule.may_apply(row, day) for row in rows)]
+
+
+@lru_cache(maxsize=256)  # putting them together takes longer than the database's answer
+def _rows(rule: Rule, day: date) -> QuerySet:
+    """Never evaluated itself: each caller filters a copy."""
+    return rule.rows(day)
+
+
+def _is_on(rule: Rule) -> bool:
+    return features.is_on(f"view_{rule.model._meta.model_name}")
+
+
+def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[Inconsistency]:
+    """All for the office and the auditor, else those of the user's departments; the newest first."""
+    departments = None
+    if user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR}):
+        departments = frozenset(own_departments(user))
+    trail = {} if trail is None else trail
+
+    def sift(rule: Rule) -> Mapping[int, Sequence[Any]]:
+        return _SIFTED.get((rule, departments, day), lambda: rule.sift(_owned(rule, departments, day), day), trail)
+
+    def read(rule: Rule) -> list[Inconsistency]:
+        sifted = sift(rule)  # asked again here, so that this result is renewed with that one
+        rows = rule.model.objects.filter(pk__in=list(sifted)).annotate(entered_at=first_written(rule.model))
+        suspects = _read_whole(rule, rows, day, user)
+        misfits = rule.sifted_misfits(suspects, day, sifted) if suspects else []
+        return [misfit for misfit in misfits if misfit.since is not None and misfit.is_visible]
+
+    whose = day, permissions.reach(user), municipality.last_read()
+    found = []
+    for rule in _suspects(departments, day, trail):
+        if keys := frozenset(sift(rule)):
+            found += _FOUND.get((rule, keys, whose), partial(read, rule), trail)
+    return sorted(_with_dismissals(found), key=lambda one: one.since or day, reverse=True)
+
+
+def own_departments(user: User) -> set[int]:
+    """Those for which the user works as a clerk or a head."""
+    return user.departments_of(one for one in user.assignments_today if one.role in (Role.CLERK, Role.HEAD))
+
+
+def task_side(user: User, own: Collection[int], misfit: Inconsistency) -> str:
+    """Return whether it is the user's OWN task or WATCHED; empty where the home does not count it."""
+    if misfit.dismissal:
+        return ""
+    is_offices = Role.OFFICE in user.roles_today and (misfit.for_office or not misfit.departments)
+    if is_offices or any(department.pk in own for department in misfit.departments):
+        return "" if misfit.rule.has_other_task else OWN
+    return "" if misfit.is_submitted else WATCHED
+
+
+def of_row(rule: Rule, row: Any, day: date, reader: Actor) -> Inconsistency | None:
+    """What `rule` says of one of its model's rows."""
+    return next(iter(find([(rule, _rows(rule, day).filter(pk=row.pk))], day, reader)), None)
+
+
+@dataclass(frozen=True)
+class Mark:
+    """A misfit on a page, with what the user may do about it. `is_own`: it is about the page's own row."""
+
+    misfit: Inconsistency
+    is_own: bool
+    remedies: list[Remedy]
+    may_dismiss: bool
+
+
+def marks(user: User, row: Any, day: date, parts: Sequence[Any] | None = None) -> list[Mark]:
+    """For the page of `row`. `parts`: all other rows whose marks stand there, where the page has loaded them."""
+    model = type(row)
+    asked = []
+    for rule in all_rules().values():
+        if model in rule.pages() and _may_concern(rule, row, parts, day):
+            shown = _rows(rule, day).filter(rule.shown_on(model, row.pk))
+            keys = list(shown.order_by().values_list("pk", flat=True))
+            if keys:
+                asked.append((rule, rule.model.objects.filter(pk__in=keys)))
+    return [_mark(user, misfit, model) for misfit in find(asked, day, user) if misfit.is_visible]
+
+
+def _may_concern(rule: Rule, row: Any, parts: Sequence[Any] | None, day: date) -> bool:
+    if isinstance(row, rule.model):
+        return rule.may_apply(row, day)
+    if parts is None:
+        return True
+    return any(rule.may_apply(part, day) for part in parts if isinstance(part, rule.model))
+
+
+def _mark(user: User, misfit: Inconsistency, model: Any) -> Mark:
+    is_own = misfit.rule.pages()[model] == misfit.rule.case_field
+    remedies = misfit.remedies if is_own and misfit.dismissal is None else ()
+    allowed = [remedy for remedy in remedies if permissions.allowed(user, [remedy.action], remedy.row)]
+    action = "undo_dismissal" if misfit.dismissal else "dismiss_misfit"
+    may_dismiss = not misfit.is_blocking and bool(permissions.allowed(user, [action], misfit.row))
+    return Mark(misfit, is_own, allowed, may_dismiss)

@@ -1,0 +1,42 @@
+"""What an update logs of each entry for its undo, and the locks under which that is written and compared."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from hashlib import sha256
+from typing import Any
+
+from registry.activities.entry_updates.sources import SOURCES, CopiedFactSource, copied_fields
+from registry.filing.states import ActivityStatus
+
+Logged = Mapping[str, Any]  # what `EntryUpdate.undo_log` has of one entry
+
+
+def source_of(entry: Logged) -> type[CopiedFactSource]:
+    """The sources of one register write and publish alike."""
+    return next(source for source in SOURCES if source.register.identity == entry["register"])
+
+
+def states(logged: Sequence[Logged]) -> list[str]:
+    """Return for each entry a digest of all that an undo relies on, with one query for each register."""
+    versions: dict[tuple[str, int], list[object]] = defaultdict(list)
+    for source in {source_of(entry) for entry in logged}:
+        register = source.register
+        keys = [entry["identity"] for entry in logged if entry["register"] == register.identity]
+        rows = register.model.objects.filter(**{f"{register.identity}__in": keys}).order_by("pk")
+        columns = ["pk", "status", "valid_from", "valid_to", source.owner_column, "replaces"]
+        columns += copied_fields(register.model)
+        for identity, *values in rows.exclude(status=ActivityStatus.WITHDRAWN).values_list(register.identity, *columns):
+            versions[register.identity, identity].append(list(map(str, values)))
+    return [sha256(repr(versions[entry["register"], entry["identity"]]).encode()).hexdigest() for entry in logged]
+
+
+def lock(entries: Iterable[tuple[type[CopiedFactSource], int]]) -> None:
+    """Lock in the order of `Register.locked`: the identity, then its versions; 業務 before files."""
+    keys = defaultdict(list)
+    for source, identity in entries:
+        keys[source.register].append(identity)
+    for register in sorted(keys, key=lambda register: register.identity):
+        identities = register.model._meta.get_field(register.identity).related_model.objects
+        versions = register.model.objects.filter(**{f"{register.identity}__in": keys[register]})
+        for rows in (identities.filter(pk__in=keys[register]), versions):
+            list(rows.select_for_update().order_by("pk").values_list("pk"))

@@ -1,0 +1,70 @@
+"""The entries that are outdated, by cause."""
+
+from collections.abc import Iterable
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.db.models import Q
+
+from nerima_core.history.result_cache import ResultCache
+from nerima_core.organization import features
+from registry.activities.entry_updates.sources import SOURCES, Cause, CopiedFactSource, OutdatedEntry
+from registry.activities.models import EntryUpdate
+
+Found = dict[Cause, list[OutdatedEntry]]
+Trail = dict[int, Any]  # as `ResultCache.get` takes it
+# Apart, so that a write to a register reads that register's copies again, and not their sources.
+_FACTS: ResultCache[CopiedFactSource] = ResultCache()
+_ENTRIES: ResultCache[Found] = ResultCache()
+
+
+def outdated(today: date, sources: Iterable[type[CopiedFactSource]] = SOURCES, trail: Trail | None = None) -> Found:
+    """All of them, whatever the office has decided; all users share the answer."""
+    found: Found = {}
+    trail = {} if trail is None else trail
+    for source in (one for one in sources if features.is_on(one.page())):
+        read = partial(_read, source, today, trail)
+        for cause, entries in _ENTRIES.get((source.__name__, today), read, trail).items():
+            found[cause] = [*found.get(cause, ()), *entries]
+    return dict(sorted(found.items(), key=lambda item: (item[0].since or date.min, item[0].key)))
+
+
+def _read(source: type[CopiedFactSource], today: date, trail: Trail) -> Found:
+    return _FACTS.get(source.__name__, source, trail).entries(today)
+
+
+def waiting(today: date, trail: Trail | None = None) -> Found:
+    """Without those that the office has chosen for an update that is still to be written, or has decided to leave."""
+    return _without(outdated(today, trail=trail), scheduled=True)
+
+
+def taken_care_of(today: date, sources: Iterable[type[CopiedFactSource]]) -> set[int]:
+    """The entries that wait for one of `sources` in a task or for its day, and so need no task of their own."""
+    found = _without(outdated(today, sources), scheduled=False)
+    current = [entries for cause, entries in found.items() if (cause.since or today) <= today]
+    return {entry.identity for entries in current for entry in entries}
+
+
+def _without(found: Found, *, scheduled: bool) -> Found:
+    if not found:
+        return found
+    updates = EntryUpdate.objects.filter(Q(completed_on=None) | ~Q(kept=[]), is_undone=False)
+    settled = {
+        (cause, key)
+        for cause, completed_on, chosen, kept in updates.values_list("cause", "completed_on", "chosen", "kept")
+        for key in (*kept, *(chosen if scheduled and completed_on is None else ()))
+    }
+    left = {cause: [one for one in its if (cause.key, one.key) not in settled] for cause, its in found.items()}
+    return {cause: entries for cause, entries in left.items() if entries}
+
+
+def of_cause(found: Found, key: str) -> tuple[Cause | None, list[OutdatedEntry]]:
+    """The cause with this key and its entries; None and none where it has gone."""
+    return next(((cause, entries) for cause, entries in found.items() if cause.key == key), (None, []))
+
+
+def counted(entries: Iterable[OutdatedEntry]) -> str:
+    """「業務3件、個人情報ファイル20件」."""
+    nouns = [entry.source.register.noun for entry in entries]
+    return "、".join(f"{noun}{nouns.count(noun):,}件" for noun in dict.fromkeys(nouns))

@@ -1,0 +1,47 @@
+"""One task for each change of a source. In a module of its own, so that no other task is read again with it."""
+
+from datetime import date, timedelta
+
+from django.db.models import Max, QuerySet
+from django.urls import reverse_lazy
+
+from nerima_core.web.tasks import Priority, Task, TaskSource
+from nerima_core.web.tasks.start_dates import latest
+from registry.activities.entry_updates import queries
+from registry.activities.entry_updates.sources import Cause, OutdatedEntry
+from registry.activities.models import EntryUpdate
+
+Item = tuple[Cause, list[OutdatedEntry]]
+
+
+class OutdatedCopies(TaskSource):
+    """The page that saves the source tells the office (`middleware`), so the task does not announce itself."""
+
+    code, title, order = "outdated_copies", "変更の一括反映", 89
+    priority = Priority.PROMPT
+    verb, button, assumed_days = "変更を台帳に反映する", "反映", 7
+    actions, counted_in, list_url = ("update_entries",), "misfit_list", reverse_lazy("entry_update_list")
+    is_computed, announces_arrival = True, False
+    queryset, has_rows = EntryUpdate.objects.none(), False  # the sources have the rows
+    kept_with = __name__
+
+    def read(self, rows: QuerySet) -> list[Item]:
+        return list(queries.waiting(self.day, self.shared("trail", dict)).items())
+
+    def task(self, row: Item) -> Task:
+        cause, entries = row
+        detail = f"{queries.counted(entries)}が、変更前の記載のままです。"
+        since = cause.since or _saved_on(entries)
+        target = self._target(cause.since) if cause.since else None
+        return Task(cause.title, cause.url, detail, ("submitted", "未反映"), since=since, target=target)
+
+    def _target(self, first_day: date) -> date:
+        """The entries are wrong from the change's first day, so the days allowed end there."""
+        start = first_day - timedelta(days=self.assumed_days)
+        return min(self.target_from(start, self.assumed_days), first_day)
+
+
+def _saved_on(entries: list[OutdatedEntry]) -> date | None:
+    """Return when a source without a day of its own was last saved."""
+    models = entries[0].source.saved_in
+    return latest(*(model.history.aggregate(at=Max("history_date"))["at"] for model in models))

@@ -1,0 +1,33 @@
+"""The 記録票 that the home's 登録した内容を変更する offers."""
+
+from django.urls import reverse
+
+from nerima_core.organization import features, rules
+from nerima_core.organization.models import User
+from registry.activity_filing.change_choices import ChoiceGroup
+from registry.activity_filing.facts import current
+from registry.records.models import RecordVersion
+from registry.records.models.record_versions import under_way
+from registry.records.sheets.kinds import KINDS, RecordKind
+
+
+def record_choices(user: User) -> list[ChoiceGroup]:
+    """Return, for each kind in use, the records that have not ended and have no change under way."""
+    if not rules.may(user, "revise_record"):
+        return []
+    return [(kind.label, _choices(kind, user)) for kind in KINDS.values() if features.is_on(kind.list_page)]
+
+
+def _choices(kind: RecordKind, user: User) -> list[tuple[str, str]]:
+    changing = kind.model.objects.filter(under_way()).exclude(**{kind.identity: None}).values(kind.identity)
+    rows = kind.model.objects.filter(valid_from__isnull=False, is_superseded=False, ends_on=None)
+    rows = rules.permitted(rows.exclude(**{f"{kind.identity}__in": changing}), user, "revise_record")
+    records = current(rows.defer(*kind.long_texts), f"{kind.identity}_id")
+    choices = [(reverse("revise_record", args=[kind, record.pk]), _name_of(record, kind)) for record in records]
+    return sorted(choices, key=lambda choice: choice[1])
+
+
+def _name_of(record: RecordVersion, kind: RecordKind) -> str:
+    """One 業務 may have several records of a kind, which differ in the other party."""
+    other = getattr(record, kind.counterpart[-1])
+    return f"{record.shown_title}（{other}）" if other else record.shown_title

@@ -1,0 +1,63 @@
+"""The 電算結合 that a line of the 年度更新 takes with its contract."""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+
+from registry.records.linked_contracts.sheets import are_of_one_service, go_together
+from registry.records.models import EndingAnswer, Linkage, LinkageVersion, OutsourcingVersion, PeriodEnd
+from registry.records.models.renewals import is_followed
+
+
+@dataclass
+class Linkages:
+    """By the contract's key. `separate` are of its 業務 and partner, but cannot be told to be its own."""
+
+    offered: dict[int, LinkageVersion] = field(default_factory=dict)
+    separate: dict[int, list[LinkageVersion]] = field(default_factory=dict)
+
+
+def linkages_of(last_days: Mapping[OutsourcingVersion, date]) -> Linkages:
+    """Return the links that last until each contract's last day.
+
+    What was imported or filed apart has no pair yet, and is offered where neither sheet has another match.
+    """
+    found = Linkages()
+    rows = list(_undecided(list(last_days)))
+    for contract, day in last_days.items():
+        for linkage in rows:
+            paired_with = linkage.linkage.contract_id
+            is_own = paired_with == contract.outsourcing_id
+            fits = is_own or (paired_with is None and are_of_one_service(contract, linkage))
+            if not (fits and linkage.in_force(day) and go_together(contract, linkage, day)):
+                continue
+            if is_own:
+                found.offered[contract.pk] = linkage
+            else:
+                found.separate.setdefault(contract.pk, []).append(linkage)
+    matches = Counter(linkage.linkage_id for linkages in found.separate.values() for linkage in linkages)
+    taken = Linkage.objects.filter(contract__versions__in=list(found.separate))
+    for pk in found.separate.keys() - set(taken.values_list("contract__versions", flat=True)):
+        first, *others = found.separate[pk]
+        if not others and matches[first.linkage_id] == 1:
+            found.offered[pk] = first
+            del found.separate[pk]
+    return found
+
+
+def _undecided(contracts: list[OutsourcingVersion]) -> QuerySet[LinkageVersion]:
+    """Return the links that may be theirs, and whose own future is still open."""
+    answers = PeriodEnd.objects.filter(linkageversion=OuterRef("pk"), until=OuterRef("valid_to"))
+    of_activities = Q(activity__in={contract.activity_id for contract in contracts})
+    of_activities |= Q(activity_name__in={contract.activity_name for contract in contracts})
+    is_paired = Q(linkage__contract__in=[contract.outsourcing_id for contract in contracts])
+    return LinkageVersion.objects.filter(
+        ~is_followed(LinkageVersion),
+        ~Exists(answers.filter(answer=EndingAnswer.ENDS)),
+        is_paired | Q(of_activities, linkage__contract=None),
+        valid_from__isnull=False,
+        is_superseded=False,
+    ).select_related("linkage", "proposal__department", "transferred_to")

@@ -1,0 +1,53 @@
+"""Makes the pairs: of the sheets that are filed or renewed together."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from django.db import transaction
+from django.db.models import Q
+
+from nerima_core.history.write_context import Actor
+from registry.records.linked_contracts.sheets import are_of_one_service
+from registry.records.models import Linkage, LinkageVersion, OutsourcingVersion, Proposal, RecordVersion
+from registry.records.sheets.kinds import LINKAGE
+from registry.records.states import SETTLED, WAITING
+
+UPGRADE = "pair_records"
+_ACCEPTED = (*WAITING, *SETTLED)
+
+
+def pair_sheets(records: Sequence[RecordVersion], *, actor: Actor, action: str) -> None:
+    """Pair the sheets of one filing that have the same partner and 業務. A link for two contracts has no pair."""
+    sheets = [record for record in records if not record.is_end]
+    contracts = [sheet for sheet in sheets if isinstance(sheet, OutsourcingVersion)]
+    for linkage in sheets:
+        if not isinstance(linkage, LinkageVersion):
+            continue
+        served = [contract for contract in contracts if are_of_one_service(contract, linkage)]
+        if len(served) == 1:
+            pair(served[0], linkage, actor=actor, action=action)
+
+
+def pair(contract: OutsourcingVersion, linkage: LinkageVersion, *, actor: Actor, action: str) -> None:
+    """Pair a link that has no contract yet. It replaces one that was given up, or is over when it begins."""
+    identity = Linkage.objects.get(pk=linkage.linkage_id)
+    if identity.contract_id is not None or linkage.is_superseded:
+        return
+    if former := Linkage.objects.filter(contract=contract.outsourcing_id).first():
+        first_day = linkage.valid_from or LINKAGE.period(linkage)[0] or date.min
+        standing = former.versions.filter(status__in=_ACCEPTED, ends_on=None, is_superseded=False)
+        if standing.filter(Q(valid_to=None) | Q(valid_to__gt=first_day)).exists():
+            return
+        former.store_as(actor, action=action, contract_id=None)
+    identity.store_as(actor, action=action, contract_id=contract.outsourcing_id)
+
+
+@transaction.atomic
+def pair_past_filings(*, actor: Actor) -> None:
+    """Pair what releases up to 1.0.0 accepted together, the newest filing first."""
+    unpaired = LinkageVersion.objects.filter(status__in=_ACCEPTED, linkage__contract=None)
+    contracts = OutsourcingVersion.objects.filter(status__in=_ACCEPTED, outsourcing__paired_linkage=None)
+    filings = Proposal.objects.filter(pk__in=unpaired.values("proposal")).filter(pk__in=contracts.values("proposal"))
+    for proposal in filings.order_by("-pk"):
+        sheets = [record for record in proposal.records() if record.status in _ACCEPTED]
+        pair_sheets(sheets, actor=actor, action=UPGRADE)

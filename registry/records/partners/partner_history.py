@@ -1,0 +1,68 @@
+"""A partner's whole story: each of its periods on a record, with the certificate that closes a contract."""
+
+from dataclasses import dataclass
+from datetime import date
+from itertools import groupby
+
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from registry.activities.consistency import queries
+from registry.records.consistency_rules import MissingCertificates
+from registry.records.models import Partner
+from registry.records.partners.periods import PARTNER_KINDS, CompanyPeriod, Sheet
+from registry.records.register.current_names import naming_partners, with_predecessors
+from registry.records.register.responsible_departments import with_holders
+from registry.records.sheets.kinds import OUTSOURCING, RecordKind
+
+
+@dataclass
+class PartnerPeriodRow:
+    """`sheet` is the period's version that is nearest to today."""
+
+    kind: RecordKind
+    period: CompanyPeriod
+    sheet: Sheet
+    is_over: bool
+    owes_certificate: bool = False
+
+    @property
+    def certified_on(self) -> date | None:
+        if self.kind is not OUTSOURCING:
+            return None
+        day: date | None = self.period.latest.return_certificate_on.start
+        return day
+
+
+def story_of(partner: Partner, user: User, day: date) -> list[PartnerPeriodRow]:
+    """Return what `user` may open, also of the partners that it has succeeded. The newest comes first."""
+    partners = with_predecessors([partner])
+    lines = []
+    for kind in PARTNER_KINDS:
+        accepted = naming_partners(kind, partners).filter(valid_from__isnull=False, is_superseded=False)
+        rows = with_holders(rules.permitted(accepted, user, kind.view_page), day)
+        for period in _periods(list(rows.order_by(f"{kind.identity}_id", "valid_from")), kind):
+            is_over = (period.latest.valid_to or date.max) <= day
+            lines.append(PartnerPeriodRow(kind, period, period.version_on(day), is_over))
+    _mark_owing([line for line in lines if line.kind is OUTSOURCING and line.is_over], user, day)
+    return sorted(lines, key=lambda line: line.period.first_day, reverse=True)
+
+
+def _periods(versions: list[Sheet], kind: RecordKind) -> list[CompanyPeriod]:
+    """A partner that returns to a record after another has a second period."""
+    periods = []
+    for _, (first, *later) in groupby(versions, lambda version: version.serializable_value(kind.identity)):
+        periods.append(CompanyPeriod([first], set()))
+        for version in later:
+            last = periods[-1].latest
+            if version.partner_turn != last.partner_turn and version.valid_from != last.valid_to:
+                periods.append(CompanyPeriod([], set()))
+            periods[-1].versions.append(version)
+    return periods
+
+
+def _mark_owing(lines: list[PartnerPeriodRow], user: User, day: date) -> None:
+    rule = MissingCertificates(OUTSOURCING)
+    found = queries.find([(rule, rule.rows(day).filter(pk__in=[line.period.latest.pk for line in lines]))], day, user)
+    owing = {misfit.row.pk for misfit in found if misfit.dismissal is None}
+    for line in lines:
+        line.owes_certificate = line.period.latest.pk in owing

@@ -1,0 +1,217 @@
+"""Another partner: it begins a period of its own, and takes none of the former one's values.
+
+Whoever changes the name says which it is. The answer is kept as `partner_turn`, which one partner's versions share.
+"""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from enum import StrEnum
+from typing import Any, cast
+
+from django.db.models import Max
+from django.utils import timezone
+
+from nerima_core.history import side_effects
+from registry.filing.timeline import Merge, timeline_of
+from registry.records.interview import stored_answers
+from registry.records.interview.question_definitions import questions_of
+from registry.records.models import OutsourcingVersion, RecordVersion
+from registry.records.models.parts import WithPartner
+from registry.records.partners.names import PartnerBook, is_same_name, partner_named
+from registry.records.partners.periods import Sheet, is_same_partner
+from registry.records.sheets.fields import Owner
+from registry.records.sheets.kinds import OUTSOURCING, RecordKind, kind_of
+from registry.records.sheets.kinds.base import is_empty
+
+# These belong to one contract with the company. Its other fields outlast a renewal.
+_SIGNATURE = ("contract_number", "clauses_signed_on")
+_TERM = ("contract_from", "contract_to")
+
+
+class PartnerChange(StrEnum):
+    """What the person who edits a partner's name says of the edit."""
+
+    ANOTHER = "another"  # the typed name replaces the partner that the draft named
+    SAME = "same"  # the partner of the accepted sheet has a new name or address
+    RESPELT = "respelt"  # the draft's partner stays, and its name is corrected
+
+
+def partner_fields(kind: RecordKind, without: Sequence[str] = ()) -> list[str]:
+    """Return the fields that hold for one partner alone. A field that no 変更 copies needs no guard."""
+    return [name for name in kind.owned_by(Owner.COMPANY) if name not in (*kind.not_copied, *without)]
+
+
+def changes_partner(record: RecordVersion) -> bool:
+    """Return whether this is a 変更 to another partner."""
+    if not isinstance(record, WithPartner) or record.replaces is None:
+        return False
+    return not is_same_partner(cast(Sheet, record.replaces), cast(Sheet, record))
+
+
+def partner_change_of(change: RecordVersion) -> PartnerChange:
+    """Return the answer with which another sheet follows this 変更."""
+    return PartnerChange.ANOTHER if changes_partner(change) else PartnerChange.SAME
+
+
+def is_known_name(sheet: Sheet, name: str) -> bool:
+    """Return whether `name` is a spelling of its partner's, or the register has it for that partner or a successor."""
+    if is_same_name(sheet.partner_name, name):
+        return True
+    book = PartnerBook()
+    own = book.by_pk.get(sheet.partner_id or 0) or book.find(sheet.partner_name)
+    named = book.find(name)
+    return own is not None and named is not None and book.last_successor(own) == book.last_successor(named)
+
+
+def shared_values(sheet: Sheet, former: Sheet, names: Sequence[str]) -> list[str]:
+    """Return those of the fields in which `sheet` repeats a value or a row of `former`."""
+    shared = []
+    for name in names:
+        value = getattr(sheet, name)
+        former_value = getattr(former, name)
+        is_shared = any(row in former_value for row in value) if isinstance(value, list) else value == former_value
+        if is_shared and not is_empty(value):
+            shared.append(name)
+    return shared
+
+
+def has_partner_values(sheet: Sheet) -> bool:
+    return not all(is_empty(getattr(sheet, name)) for name in partner_fields(kind_of(sheet), _TERM))
+
+
+def follow_partner(record: RecordVersion, before: RecordVersion, answer: str = "") -> None:
+    """Settle who the partner of an edited draft is, and take the former one's values off it or give them back.
+
+    `before` is the draft as it was saved. What is typed after this edit is the new partner's own.
+    """
+    if not isinstance(record, WithPartner):
+        return
+    draft = cast(Sheet, record)
+    saved = cast(Sheet, before)
+    kind = kind_of(draft)
+    is_renamed = not is_same_name(draft.partner_name, saved.partner_name)
+    if answer == PartnerChange.RESPELT and (not is_renamed or draft.partner_is_open):
+        answer = ""  # the form repeats the earlier answer, and no name was corrected
+    if is_renamed and not answer:
+        is_known = saved.partner_is_open or is_known_name(saved, draft.partner_name)
+        answer = PartnerChange.RESPELT if is_known else ""
+    if not draft.is_change:
+        if is_renamed and answer == PartnerChange.ANOTHER:
+            _drop_values(draft, saved, partner_fields(kind, _TERM))
+        return
+    if is_renamed or answer:
+        draft.partner_turn = _turn(draft, saved, answer)
+    if is_renamed and changes_partner(saved) and answer != PartnerChange.RESPELT:
+        _drop_values(draft, saved, partner_fields(kind, _TERM))
+    _follow_former(draft, saved)
+
+
+def _follow_former(draft: Sheet, saved: Sheet) -> None:
+    kind = kind_of(draft)
+    former = cast(Sheet, draft.replaces)
+    was_another = changes_partner(saved)
+    is_another = changes_partner(draft)
+    if draft.replaces_id != saved.replaces_id:
+        for source in (cast(Sheet, saved.replaces), former):
+            if not is_same_partner(source, draft):
+                _drop_values(draft, source, partner_fields(kind))
+    elif is_another and not was_another:
+        _drop_values(draft, former, partner_fields(kind))
+    elif was_another and not is_another:
+        _restore_values(draft, former)
+
+
+def _turn(draft: Sheet, saved: Sheet, answer: str) -> int | None:
+    """A 未定 partner is the one that is named next. Unanswered, an unknown name is another's."""
+    former = cast(Sheet, draft.replaces)
+    if former.partner_is_open or is_empty(draft.partner_name):
+        return former.partner_turn
+    if not draft.partner_is_open:
+        if answer == PartnerChange.SAME:
+            return former.partner_turn
+        if answer != PartnerChange.ANOTHER and is_known_name(former, draft.partner_name):
+            return former.partner_turn
+        if answer == PartnerChange.RESPELT:
+            return saved.partner_turn
+    return saved.partner_turn if changes_partner(saved) else new_turn(draft)
+
+
+def new_turn(sheet: Sheet) -> int:
+    last: int | None = timeline_of(sheet).versions(sheet).aggregate(last=Max("partner_turn"))["last"]
+    return (last or 0) + 1
+
+
+def _drop_values(draft: Sheet, former: Sheet, fields: Sequence[str]) -> None:
+    names = shared_values(draft, former, fields)
+    if isinstance(draft, OutsourcingVersion) and draft.contract_from.start == OUTSOURCING.period(draft)[0]:
+        # The former company serves no day of a term that begins with this change.
+        names = [name for name in names if name not in _TERM or not draft.contract_from]
+    for name in names:
+        value = getattr(draft, name)
+        own = [row for row in value if row not in getattr(former, name)] if isinstance(value, list) else ""
+        setattr(draft, name, own)
+    draft.answers = _answers(draft, draft.answers, names, source={})
+    if not draft.partner_address and (partner := partner_named(draft.partner_name)):
+        draft.partner_address = partner.address_on(kind_of(draft).period(draft)[0] or timezone.localdate())
+    if names:
+        labels = labels_of(names, kind_of(draft))
+        side_effects.report(f"{labels}（前の相手方「{former.partner_name}」の内容は、引き継ぎません）")
+
+
+def _restore_values(draft: Sheet, former: Sheet) -> None:
+    kind = kind_of(draft)
+    first_day = getattr(draft, "contract_from", None)
+    is_new_contract = first_day and first_day != getattr(former, "contract_from", None)
+    candidates = partner_fields(kind, (*_SIGNATURE, *_TERM) if is_new_contract else ())
+    names = [name for name in candidates if is_empty(getattr(draft, name)) and not is_empty(getattr(former, name))]
+    for name in names:
+        setattr(draft, name, getattr(former, name))
+    draft.answers = _answers(draft, draft.answers, names, source=former.answers)
+    if names:
+        side_effects.report(f"{labels_of(names, kind)}（同じ相手方のため、変更前の内容に戻しました）")
+
+
+def _answers(
+    sheet: Sheet, answers: stored_answers.Stored, names: Collection[str], source: stored_answers.Stored
+) -> stored_answers.Stored:
+    """An answer goes with the value that it wrote: return `answers` with those of `source` for the fields `names`."""
+    keys = {question.key for question in questions_of(sheet) if question.target(sheet) in names}
+    if not keys:
+        return answers
+    others = {key: answer for key, answer in stored_answers.read(answers).items() if key not in keys}
+    return others | {key: answer for key, answer in stored_answers.read(source).items() if key in keys}
+
+
+def _with_answers(version: Sheet, values: Mapping[str, Any], names: Collection[str], source: Sheet) -> dict[str, Any]:
+    """Return the `values` of a merge in which the fields `names` are those of `source`."""
+    answers = _answers(version, values.get("answers", version.answers), names, source.answers)
+    others = {name: value for name, value in values.items() if name != "answers"}
+    return (
+        others
+        if stored_answers.read(answers) == stored_answers.read(version.answers)
+        else others | {"answers": answers}
+    )
+
+
+def labels_of(names: Sequence[str], kind: RecordKind = OUTSOURCING) -> str:
+    return "".join(f"「{kind.label_of(name)}」" for name in names)
+
+
+def merges_by_partner(change: Sheet, merges: Sequence[Merge]) -> Iterator[Merge]:
+    """Keep the fields of a change's partner out of another partner's later versions, and the reverse."""
+    fields = partner_fields(kind_of(change))
+    has_left = False
+    for version, taken, kept in merges:
+        takes_name = "partner_name" in taken
+        has_left = has_left or not (takes_name or is_same_partner(change, version))
+        if has_left:
+            withheld = [name for name in taken if name in fields]
+            passed = {name: taken[name] for name in taken if name not in withheld}
+            yield Merge(version, _with_answers(version, passed, withheld, version), [*kept, *withheld])
+        elif takes_name and changes_partner(change):
+            # The version was filed for the partner that is leaving, so its own values are that partner's too.
+            values = {name: "" if name in _SIGNATURE else getattr(change, name) for name in fields if name not in _TERM}
+            replaced = {name: value for name, value in values.items() if value or getattr(version, name)}
+            merged = _with_answers(version, {**replaced, **taken}, replaced, change)
+            yield Merge(version, merged, [name for name in kept if name not in replaced])
+        else:
+            yield Merge(version, taken, kept)

@@ -1,0 +1,59 @@
+"""The rule of 台帳の点検 for a record that ran out with the fiscal year while 「事業は継続しますか」 had no answer."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date, timedelta
+
+from django.db.models import Exists, OuterRef, QuerySet
+
+from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
+from registry.activities.consistency.rules import Cause, Inconsistency, remedy
+from registry.activities.models import ActivityVersion
+from registry.records.consistency_rules import AUDITED_IN, RecordRule
+from registry.records.models import RecordVersion
+from registry.records.register.services.endings import run_out
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, RecordKind
+
+_SHOWN_FOR = timedelta(days=91)  # April to June
+_SINGLE_USE = timedelta(days=31)
+
+
+class LapsedRecords(RecordRule):
+    """The question leaves the home on April 1, when a new clerk arrives. Contracts have rules of their own."""
+
+    label = "年度末で満了"
+
+    def __init__(self, kind: RecordKind) -> None:
+        super().__init__(kind)
+        self.code = f"lapsed-{kind.code}"
+        self.audited_in = AUDITED_IN[kind.code]
+
+    def may_apply(self, row: RecordVersion, day: date) -> bool:
+        april = fiscal_year.first_day(fiscal_year.of(day))
+        return row.valid_to == april and april > day - _SHOWN_FOR
+
+    def rows(self, day: date) -> QuerySet:
+        april = fiscal_year.first_day(fiscal_year.of(day))
+        other_side = "providing_activity" if self.kind is OUT_OF_PURPOSE else "partner_name"
+        alike = self.model.objects.filter(activity=OuterRef("activity"), **{other_side: OuterRef(other_side)})
+        is_filed_anew = Exists(alike.filter(valid_from__gte=april))
+        activity_goes_on = Exists(ActivityVersion.objects.as_of(day).filter(activity=OuterRef("activity")))
+        over = run_out(self.kind, day - _SHOWN_FOR, day).filter(valid_to=april, is_superseded=False)
+        over = over.exclude(replaces=None, valid_from__gte=april - _SINGLE_USE)
+        return over.filter(activity_goes_on, ~is_filed_anew)
+
+    def misfits(self, rows: Sequence[RecordVersion], day: date) -> Iterator[Inconsistency]:
+        cause = Cause("lapsed-records", "継続の回答がないまま満了した記録票")
+        last_day = fiscal_year.first_day(fiscal_year.of(day)) - timedelta(days=1)
+        for row in rows:
+            words = f"期間が{format_date(last_day)}に満了し、効力のある記録票がありません。"
+            misfit = self.offer_change(Inconsistency(self, row, words, [row.valid_to], row.valid_to, cause=cause))
+            if misfit.remedies:  # no change is under way
+                misfit.words += "続いている場合は変更の案件を作成し、終わった場合は「対応不要とする」を押してください。"
+                misfit.remedies = [remedy("変更の案件を作成", "revise_record", row, self.kind)]
+            yield misfit
+
+    def audit_registers(self, row: RecordVersion) -> Iterator[str]:
+        """An audit's precheck lists the uses that ran out by itself."""
+        if self.kind is not OUT_OF_PURPOSE:
+            yield self.audited_in

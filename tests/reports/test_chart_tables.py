@@ -1,0 +1,66 @@
+"""図で見る運用状況: the figures of the yearly report in pictures, each beside a table that leads to the lists."""
+
+import re
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from nerima_core.common.chart_tables import rows
+from nerima_core.organization.models import Role, User
+from nerima_privacy.bench.visitors import Visitor
+from nerima_privacy.reports.annual import annual_report
+from nerima_privacy.reports.pictures import pictures
+from tests.exported import read_table
+from tests.markup import unindented
+from tests.wards import standing_ward
+
+pytestmark = pytest.mark.django_db
+TODAY = date(2026, 6, 1)
+STATEMENTS = 22
+LINK = re.compile(r'<td class="num r"><a href="([^"]+)">([0-9,]+)</a>')
+
+
+@pytest.fixture(scope="module")
+def ward(django_db_setup, django_db_blocker):
+    """The demo ward of Nerima."""
+    with standing_ward("nerima", django_db_blocker):
+        yield
+
+
+def drawn(year, today=TODAY):
+    """{code of a picture: {label: numbers}}."""
+    return {
+        picture.code: {line.label: [cell.number for cell in line.cells] for line in picture.lines}
+        for picture in pictures(year, today)
+    }
+
+
+def test_the_figures_are_those_of_the_yearly_report(ward):
+    found, report = drawn(2021), annual_report(2021)
+    standing = {label: numbers[0] for label, numbers in found["registers"].items()}
+    names = {"業務登録": "activities", "個人情報ファイル": "files", "外部委託": "outsourcings", "電算結合": "linkages"}
+    assert {label: standing[label] for label in names} == {label: report[name] for label, name in names.items()}
+    assert [sum(column) for column in zip(*found["divisions"].values(), strict=True)] == list(standing.values())
+    assert {code: sum(numbers[0] for numbers in found[code].values()) for code in ("requests", "kind", "cause")} == {
+        "requests": 335,
+        "kind": 28,
+        "cause": 28,
+    }
+
+
+def test_a_linked_figure_leads_to_a_list_of_as_many_rows(ward):
+    office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
+    page = office.get(f"{reverse('annual_report_pictures')}?year=2021").content.decode()
+    links = LINK.findall(unindented(page).replace("&amp;", "&"))
+    asked = {re.sub("=[^&]*", "", url): (url, number) for url, number in links}  # one of each way to ask a list
+    assert len(asked) > 12
+    for url, number in asked.values():
+        table = read_table("a.csv", office.get(f"{url}&export=csv-utf8").content)
+        assert len(table.rows) == int(number.replace(",", "")), url
+
+
+@pytest.mark.parametrize("year", [2021, 2022, 1999])
+def test_a_year_costs_the_same_number_of_statements_whatever_is_registered(ward, django_assert_num_queries, year):
+    with django_assert_num_queries(STATEMENTS):
+        list(rows(pictures(year, TODAY)))

@@ -2,6 +2,7 @@
 
 import ast
 import re
+import tomllib
 from functools import cache
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
@@ -61,6 +62,15 @@ def test_no_modules_import_each_other_not_even_inside_a_function_or_for_a_type()
     assert cycle_in({"a": "import b", "b": "from c import d", "c.d": "def late():\n    from a import name", "c": ""})
     sources = {name: path for name, path in modules().items() if not re.search(r"^tests\b|\.migrations\.", name)}
     assert cycle_in({name: path.read_text() for name, path in sources.items()}) == []
+
+
+def test_the_imports_against_the_order_of_the_records_subjects_only_get_fewer():
+    project = tomllib.loads((settings.BASE_DIR / "pyproject.toml").read_text())
+    contracts = project["tool"]["importlinter"]["contracts"]
+    [contract] = [contract for contract in contracts if contract.get("containers") == ["registry.records"]]
+    exceptions = [line for line in contract["ignored_imports"] if not re.search(r"\*\.(views|presenting)\b", line)]
+    assert [line for line in exceptions if "*" in line] == []
+    assert len(exceptions) == 87  # lower this with each import that goes, and never raise it
 
 
 def apps_looked_up(text):

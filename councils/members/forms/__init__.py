@@ -1,0 +1,1 @@
+"""Forms for members and their appointments."""

@@ -1,0 +1,1 @@
+"""Services for members and their appointments."""

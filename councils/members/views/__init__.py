@@ -1,0 +1,1 @@
+"""Views for members and their appointments."""

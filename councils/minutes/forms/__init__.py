@@ -1,0 +1,1 @@
+"""Forms for minutes (会議要録)."""

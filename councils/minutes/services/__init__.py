@@ -1,0 +1,1 @@
+"""Services for minutes (会議要録)."""

@@ -1,0 +1,1 @@
+"""Views for minutes (会議要録)."""

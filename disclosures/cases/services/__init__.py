@@ -1,0 +1,1 @@
+"""Services for a request as a whole, from its receipt to its closing."""

@@ -1,0 +1,1 @@
+"""Printed sheets for a request as a whole, from its receipt to its closing."""

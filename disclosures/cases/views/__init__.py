@@ -1,0 +1,1 @@
+"""Views for a request as a whole, from its receipt to its closing."""

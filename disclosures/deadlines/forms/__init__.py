@@ -1,0 +1,1 @@
+"""Forms for a request's deadlines."""

@@ -1,0 +1,1 @@
+"""Services for a request's deadlines."""

@@ -1,0 +1,1 @@
+"""Forms for referrals to departments and decisions on a request."""

@@ -1,0 +1,1 @@
+"""Services for referrals to departments and decisions on a request."""

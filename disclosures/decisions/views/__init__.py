@@ -1,0 +1,1 @@
+"""Views for referrals to departments and decisions on a request."""

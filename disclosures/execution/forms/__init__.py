@@ -1,0 +1,1 @@
+"""Forms for carrying out a decision (開示の実施) and its fees."""

@@ -1,0 +1,1 @@
+"""Printed sheets for a request's letters."""

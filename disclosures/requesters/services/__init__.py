@@ -1,0 +1,1 @@
+"""Services for requesters and their representatives."""

@@ -1,0 +1,1 @@
+"""Services for an incident as a whole, from its report to its closing."""

@@ -1,0 +1,1 @@
+"""Views for an incident as a whole, from its report to its closing."""

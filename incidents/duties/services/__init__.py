@@ -1,0 +1,1 @@
+"""Services for the duties to report an incident and to notify the affected persons."""

@@ -1,0 +1,1 @@
+"""Views for the publication of incidents."""

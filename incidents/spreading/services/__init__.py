@@ -1,0 +1,1 @@
+"""Services for the inquiries that follow an incident in other departments (横展開)."""

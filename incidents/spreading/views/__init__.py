@@ -1,0 +1,1 @@
+"""Views for the inquiries that follow an incident in other departments (横展開)."""

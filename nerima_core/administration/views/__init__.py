@@ -1,0 +1,1 @@
+"""Views for the administration of departments, users, layouts and imports."""

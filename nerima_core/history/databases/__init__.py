@@ -1,0 +1,1 @@
+"""Database backends that sign the audit trail's new rows before each commit."""

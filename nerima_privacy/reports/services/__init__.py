@@ -1,0 +1,1 @@
+"""Services for the annual report (運用状況)."""

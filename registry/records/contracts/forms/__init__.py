@@ -1,0 +1,1 @@
+"""Forms for contracts, partners, supervision and the yearly renewal."""

@@ -1,0 +1,1 @@
+"""Services for contracts, partners, supervision and the yearly renewal."""

@@ -1,0 +1,1 @@
+"""Views for contracts, partners, supervision and the yearly renewal."""

@@ -1,0 +1,1 @@
+"""Services for the import of records."""

@@ -1,0 +1,1 @@
+"""Forms for a proposal's papers (資料)."""

@@ -1,0 +1,1 @@
+"""Services for a proposal's papers (資料)."""

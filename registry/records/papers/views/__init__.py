@@ -1,0 +1,1 @@
+"""Views for a proposal's papers (資料)."""

@@ -1,0 +1,1 @@
+"""Services for planning a proposal and linking it to its activity."""

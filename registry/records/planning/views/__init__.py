@@ -1,0 +1,1 @@
+"""Views for planning a proposal and linking it to its activity."""

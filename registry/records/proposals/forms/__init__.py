@@ -1,0 +1,1 @@
+"""Forms for proposals (案件)."""

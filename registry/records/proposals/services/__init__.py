@@ -1,0 +1,1 @@
+"""Services for proposals (案件)."""

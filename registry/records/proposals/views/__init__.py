@@ -1,0 +1,1 @@
+"""Views for proposals (案件)."""

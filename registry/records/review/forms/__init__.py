@@ -1,0 +1,1 @@
+"""Forms for the review of a proposal."""

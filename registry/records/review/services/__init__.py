@@ -1,0 +1,1 @@
+"""Services for the review of a proposal."""

@@ -1,0 +1,1 @@
+"""Views for the review of a proposal."""

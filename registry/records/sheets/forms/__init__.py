@@ -1,0 +1,1 @@
+"""Forms for a proposal's sheets (記録票)."""

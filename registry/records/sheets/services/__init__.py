@@ -1,0 +1,1 @@
+"""Services for a proposal's sheets (記録票)."""

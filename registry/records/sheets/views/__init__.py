@@ -1,0 +1,1 @@
+"""Views for a proposal's sheets (記録票)."""

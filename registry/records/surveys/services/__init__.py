@@ -1,0 +1,1 @@
+"""Services for the yearly survey (状況調査)."""

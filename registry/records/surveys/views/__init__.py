@@ -1,0 +1,1 @@
+"""Views for the yearly survey (状況調査)."""

@@ -32,6 +32,8 @@ QUOTATIONS = {
     "councils/minutes/importing/headings.py": "reads the headings of other bodies' minutes",
     "councils/minutes/importing/attendees.py": "reads the subheadings of other bodies' minutes",
     "incidents/importing/department_cells.py": "reads lists as other bodies write them, too",
+    "nerima_core/common/values/names.py": "reads lists as other bodies write them, too",
+    "nerima_core/exchange/department_chart.py": "reads lists as other bodies write them, too",
     "incidents/cases/figures.py": "reads lists as other bodies write them, too",
     "registry/records/planning/recipient_lists.py": "reads lists as other bodies write them, too",
     "registry/records/partners/names.py": "reads lists as other bodies write them, too",

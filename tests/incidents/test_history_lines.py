@@ -91,9 +91,10 @@ def test_a_version_and_a_correction_of_the_page_are_told_against_the_version_bef
     )
     told = [[astuple(change) for change in entry.changes] for entry in entries if entry.subject == "事故の対外説明"]
     figures = ("件数・人数", "31名分", "35名分")
+    ticked = ("読み直して正しいと確認した欄", "", "何が起きたか、現在の状況")
     assert told[:2] == [
         [("公表ページの版", "第1版", "第2版"), figures],
-        [("版", "第1版", "第2版"), ("対象の情報", "氏名", "氏名、口座番号"), figures],
+        [("版", "第1版", "第2版"), ("対象の情報", "氏名", "氏名、口座番号"), figures, ticked],
     ]
 
 

@@ -188,7 +188,7 @@ class TestReport:
     def test_the_web_form_gets_no_text_until_it_is_reread(self, office):
         draft = report(changed(loss(), "180名分"))
         assert not at(office, "copy_statement", draft).page.root.xpath("//textarea")
-        office.click("文を読み直す").click("保存して確認", reread=True)
+        office.click("文の再確認").click("保存して確認", reread=True)
         assert at(office, "copy_statement", draft).page.root.xpath("//textarea")
 
     def test_a_tick_keeps_the_approval_and_an_outdated_account_holds_up_nothing(self, office):

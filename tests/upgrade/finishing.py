@@ -52,7 +52,8 @@ ENDS = {
     "report_with_former_count": ("incidents.Statement", OFFICE, {"issued"}),
     "submitted_rename": ("records.Proposal", OFFICE, {"notified"}),
     "approved_on_paper": ("records.Proposal", OFFICE, {"notified"}),
-    "marked_postcode": ("disclosures.Letter", OFFICE[:1], {"issued"}),
+    # The letter loses its second 〒, so its head approves it again.
+    "marked_postcode": ("disclosures.Letter", OFFICE, {"issued"}),
 }
 DAYS_AHEAD = 90
 OUTSIDE = Path(__file__).parents[1] / "files" / "outside"

@@ -100,7 +100,5 @@ def burnt(content: bytes, boxes: list[Box]) -> bytes:
 
 def _run(function: str, *paths: Path) -> Usage:
     names = list(map(str, paths))
-    call = (
-        f"from pathlib import Path; from nerima_privacy.bench import blackout; blackout.{function}(*map(Path, {names}))"
-    )
+    call = f"from pathlib import Path; from {__name__} import {function}; {function}(*map(Path, {names}))"
     return usage([*MANAGE, "shell", "--no-imports", "--command", call])

@@ -308,7 +308,7 @@ def test_no_closed_text_leaves_by_mail_or_in_a_calendar_file_or_stays_readable_a
     plant_elsewhere(own)
     followup = FollowUp.objects.get()
     request_answer(followup, secretary)
-    proposal = records.accepted(department=own)
+    proposal = records.accepted(department=own, partner_name="見本丁株式会社")
     proposal.store_as(SYSTEM, action="edit_proposal", title=WORDS["closed_title"])
     close(consulted(sitting(members=0, term=followup.meeting.term), proposal))
     tell_department(proposal, f"の受理が取り消されました。理由：{WORDS['draft_record']}", actor=officer)

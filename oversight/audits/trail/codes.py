@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import F
 
+from incidents.public_explanation.versions import LABELS as PART_LABELS
 from nerima_core.common import fiscal_year
 from nerima_core.common.breach_rules import HEADS
 from nerima_core.common.tables.decoding import LABELS as ENCODINGS
@@ -204,6 +205,7 @@ NAMERS: dict[str, Namer] = {
     "incidents.accountversion.facts": _ISSUED,
     "incidents.accountversion.no_names": _by_value("、".join),
     "incidents.accountversion.shown": _ISSUED,
+    "incidents.accountversion.ticked_parts": _by_value(lambda parts: "、".join(PART_LABELS[part] for part in parts)),
     "incidents.dutyanswer.head": _by_value(lambda code: _ARTICLES[code]),
     "incidents.factrecord.coverage": _ISSUED,
     "incidents.factrecord.exemption": _ISSUED,

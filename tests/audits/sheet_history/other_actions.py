@@ -15,13 +15,13 @@ _NAMES = """
     move_day_late move_survey_due number_activity number_proposal object_to_provision open_survey own_attachment
     pair_records publish_file_entry publish_migrated_files record_contract refresh_record refresh_survey
     register_dispatch reject_proposal remind_survey remove_activity_scan remove_clauses remove_file_entry
-    remove_file_scan remove_paper remove_record remove_supervision_file rename_file_section renew_contracts
-    reopen_inquiry reopen_proposal reopen_survey reply_on_activity reply_on_personal_file report_instead
-    report_proposal request_activity_abolition request_approval request_file_abolition request_paper request_renewal
-    return_renewal return_survey review_activity review_personal_file review_proposal schedule_proposal
-    start_registration strike_duplicate strike_out_partner submit_activity submit_papers submit_personal_file
-    submit_plan_change submit_survey succeed_partner supplement_paper take_back_answer transfer_activity
-    unschedule_proposal update_entries withdraw_activity withdraw_consent withdraw_personal_file
-    withdraw_plan_change withdraw_proposal withdraw_renewal
+    remove_file_scan remove_paper remove_record remove_supervision_file rename_file_section rename_partner
+    renew_contracts reopen_inquiry reopen_proposal reopen_survey reply_on_activity reply_on_personal_file
+    report_instead report_proposal request_activity_abolition request_approval request_file_abolition request_paper
+    request_renewal return_renewal return_survey review_activity review_personal_file review_proposal
+    schedule_proposal start_registration store_approval_day strike_duplicate strike_out_partner submit_activity
+    submit_papers submit_personal_file submit_plan_change submit_survey succeed_partner supplement_paper
+    take_back_answer transfer_activity unschedule_proposal update_entries withdraw_activity withdraw_consent
+    withdraw_personal_file withdraw_plan_change withdraw_proposal withdraw_renewal
 """
 OTHER_ACTIONS = set(_NAMES.split())

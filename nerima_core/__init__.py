@@ -1,1 +1,1 @@
-"""What all subjects use; README.md beside this file lists what it offers."""
+"""Infrastructure that all apps share. README.md beside this file lists what is available."""

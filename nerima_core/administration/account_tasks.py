@@ -1,4 +1,4 @@
-"""The administrator's task where a case waits for a 課 in which no account can take its next step."""
+"""The administrator's to-do for cases that are stuck because no user in a department (課) can take the next step."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -16,7 +16,7 @@ from nerima_core.web.tasks.registry import sources_for
 
 @dataclass
 class Vacancy:
-    """A role that nobody has in a department, with the rows that wait for it."""
+    """A role that no user has in a department, with the rows and tasks that are blocked by its absence."""
 
     department: Department
     role: Role
@@ -26,7 +26,10 @@ class Vacancy:
 
 
 class MissingAccounts(TaskSource):
-    """It names only the kinds of the cases, because an administrator may not read them."""
+    """A to-do for the administrator for each department and role whose lack of a user blocks a case.
+
+    The task names only the kinds of the blocked cases, because an administrator may not read the cases.
+    """
 
     code = "missing_accounts"
     title = "アカウントがない課"
@@ -41,7 +44,7 @@ class MissingAccounts(TaskSource):
     queryset = Assignment.objects.none()
 
     def read(self, rows: QuerySet) -> list[Vacancy]:
-        # What the office may enter in a 課's place needs no account.
+        # Search as a privacy office user: a step that the office may take on a department's behalf is not blocked.
         offices = Assignment.objects.as_of(self.day).filter(in_service("user__"), role=Role.OFFICE)
         office = offices.select_related("user", "department__parent").order_by("pk").first()
         if office is None:

@@ -1,4 +1,4 @@
-"""Export and import for the admins of `organization`, which stands below `exchange` and cannot add them itself."""
+"""Adds export and import to the admins of `organization`, which is layered below `exchange` and cannot import it."""
 
 from django.contrib import admin
 

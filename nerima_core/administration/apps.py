@@ -2,8 +2,6 @@ from django.apps import AppConfig
 
 
 class AdministrationConfig(AppConfig):
-    """The pages of the apps below `web`."""
-
     name = "nerima_core.administration"
 
     def ready(self) -> None:

@@ -1,4 +1,7 @@
-"""初期パスワードの一括発行 as a job: each hash is slow on purpose. The list lies in a private folder, nowhere else."""
+"""The background job that issues initial passwords in bulk (初期パスワードの一括発行).
+
+It is a job because password hashing is deliberately slow. The list of passwords is stored only in a private folder.
+"""
 
 from django.contrib.auth.hashers import make_password
 from django.db import transaction
@@ -19,13 +22,17 @@ COLUMNS = ("所属", "氏名", "利用者名", "初期パスワード")
 
 
 def register_job() -> None:
-    """Called while the applications start."""
+    """Register the job that issues initial passwords. Call this at start-up."""
     jobs.register(KIND, _work, name=TITLE, repeatable=True, cancellable=True)
 
 
 @transaction.atomic
 def start(*, actor: User, reason: str, again: bool) -> Job:
-    """A second click finds the job of the first. Raises NotPermitted, ReasonRequired, NobodyWaits."""
+    """Start the job that issues initial passwords, or return the actor's job if one is already queued or running.
+
+    `again` also includes users who were issued a password but have never signed in. Raises NotPermitted,
+    ReasonRequired, or NobodyWaits if no user needs a password.
+    """
     rules.require_action(actor, "change_credentials")
     reason = actions.reason_or_label("change_credentials", reason)
     if job := Job.objects.filter(owner=actor, kind=KIND, state__in=[JobState.WAITING, JobState.RUNNING]).first():
@@ -36,10 +43,13 @@ def start(*, actor: User, reason: str, again: bool) -> Job:
 
 
 def issued_list(owner: User, key: str) -> bytes:
-    """The Excel book of a job, for its owner. Raises Expired."""
+    """Return the Excel file of the passwords that a job of `owner` stored under `key`.
+
+    Raises Expired if the list has expired, does not exist or belongs to another user.
+    """
     try:
         rows = PrivateFolder.of(owner, key).read_json(KIND)
-    except ValueError:  # no key
+    except ValueError:  # `key` is not a UUID
         rows = None
     if rows is None:
         raise Expired

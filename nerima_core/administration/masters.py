@@ -1,4 +1,4 @@
-"""The masters of the apps below `web`: the organisation, its people, and the periods of the layouts."""
+"""Declares the master data pages (マスタ管理) for the organization, its users and the layouts' validity periods."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -29,7 +29,7 @@ def _save_ward(ward: Ward, values: Mapping[str, Any], actor: User, reason: str) 
 
 
 def _save_layout(layout: SheetLayout, values: Mapping[str, Any], actor: User, reason: str) -> None:
-    """Issued papers keep the version that they went out with."""
+    """Save the layout with a new revision time. Documents that were already issued keep their version of it."""
     layout.revised_at = timezone.now()
     layout.save_as(actor, action="edit_reference", reason=reason)
 
@@ -93,7 +93,7 @@ register(
         save=lambda user, values, actor, reason: accounts.save_user(
             user, password=values["new_password"], actor=actor, reason=reason
         ),
-        effects=on_nothing,  # a person stays the same under another name
+        effects=on_nothing,  # renaming a user does not change whom other rows refer to
         after_create=lambda user: f"{reverse('create_master', args=['assignments'])}?user={user.pk}",
         listed=_compared_users,
         links=_assignments_of,

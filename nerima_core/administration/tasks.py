@@ -1,4 +1,4 @@
-"""What waits for an administrator, and the layouts that wait for the office."""
+"""Home page to-dos: access changes, missing accounts, layouts to adopt, and released files with hidden content."""
 
 from datetime import date
 
@@ -37,7 +37,7 @@ class AccessChanges(TaskSource):
 
 @register
 class LayoutsToAdopt(TaskSource):
-    """One task for all of them. Papers print with a default meanwhile."""
+    """A single to-do for all layouts that the office has not adopted yet. Until then, they print their default text."""
 
     code, title, order = "default_layouts", "初期値のままの様式", 205
     priority = Priority.HOUSEKEEPING

@@ -1,4 +1,4 @@
-"""Departments and people, masters, access changes, saved lists, jobs and notices, imports."""
+"""URLs of the administration pages: departments, users, master data, layouts, jobs, notices, imports and more."""
 
 from django.urls import path
 

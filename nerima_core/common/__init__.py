@@ -1,1 +1,1 @@
-"""National law that several apps need, dates, form rendering, CSV and Excel, and the parsing of typed values."""
+"""Shared basics: national law that several apps need, dates, form rendering, CSV and Excel, and input parsing."""

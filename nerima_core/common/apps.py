@@ -1,4 +1,4 @@
-"""共通: what every other app may use; no table of its own."""
+"""The configuration of `common`, which every other app may use and which has no models of its own."""
 
 from django.apps import AppConfig
 from django.core import checks
@@ -12,6 +12,7 @@ class CommonConfig(AppConfig):
     def ready(self) -> None:
         from nerima_core.common import database_encoding, schema_version
 
-        fields.BLANK_CHOICE_LABEL = "---------"  # Django's 「オプションを選択」 reads as if an extra were offered
+        # Django's 「オプションを選択」 reads as if an optional extra were on offer
+        fields.BLANK_CHOICE_LABEL = "---------"
         checks.register(database_encoding.check, checks.Tags.database)
         checks.register(schema_version.check, checks.Tags.database)

@@ -1,6 +1,6 @@
-"""特定個人情報保護評価の決まり: how thoroughly a 事務 that holds My Number files is assessed (domain §4).
+"""The rules for the level of privacy impact assessment (特定個人情報保護評価) that work with My Number files needs.
 
-特定個人情報保護評価に関する規則第4条〜第7条; a ward may ask more of itself, never less.
+See domain §4 and 特定個人情報保護評価に関する規則第4条〜第7条. A ward may choose a higher level, but never a lower one.
 """
 
 from dataclasses import dataclass
@@ -8,7 +8,10 @@ from enum import IntEnum
 
 
 class AssessmentLevel(IntEnum):
-    """評価の段階, the least first; each holds what the one before it holds but its own sheet."""
+    """The level of a privacy impact assessment (評価の段階), lowest first.
+
+    PRIORITY and ALL each require the basic assessment as well as their own.
+    """
 
     NONE = 0
     BASIC = 1
@@ -17,7 +20,7 @@ class AssessmentLevel(IntEnum):
 
     @property
     def label(self) -> str:
-        """「基礎項目評価および重点項目評価」."""
+        """The Japanese name of the assessment level, such as 「基礎項目評価および重点項目評価」."""
         return _LABELS[self]
 
 
@@ -31,7 +34,10 @@ _LABELS = {
 
 @dataclass(frozen=True)
 class Band:
-    """しきい値の区分: what 事務 of at least `persons` need, and what when many handle them or after an accident."""
+    """A threshold band (しきい値の区分): the assessment level required for work that covers at least `persons` people.
+
+    `grave_level` and `grave_article` apply instead if many staff handle the data or there was a serious incident.
+    """
 
     persons: int
     level: AssessmentLevel
@@ -40,7 +46,7 @@ class Band:
     grave_article: str
 
 
-# The largest first.
+# Sorted by `persons`, largest first.
 BANDS = (
     Band(300_000, AssessmentLevel.ALL, "規則第7条", AssessmentLevel.ALL, "規則第7条"),
     Band(100_000, AssessmentLevel.PRIORITY, "規則第6条第1項第2号", AssessmentLevel.ALL, "規則第7条"),
@@ -53,7 +59,9 @@ MANY_HANDLERS = 500
 
 @dataclass(frozen=True)
 class Duty:
-    """しきい値判断の結果: the level, its article, and the figures from which it follows, in words."""
+    """The result of the threshold test (しきい値判断): the required assessment level, its article and
+    the figures used.
+    """
 
     level: AssessmentLevel
     article: str
@@ -61,9 +69,10 @@ class Duty:
 
 
 def duty(persons: int, handlers: int, had_accident: bool) -> Duty:
-    """しきい値判断 of a 事務: persons in all of its files, who handles them, and a 重大事故 within the last year.
+    """Return the assessment level that the threshold test (しきい値判断) requires for a piece of work (事務).
 
-    ValueError for a negative number.
+    `persons` counts the people in all its files, and `handlers` the staff who handle them. `had_accident` says whether
+    there was a serious incident (重大事故) in the last year. Raises ValueError for a negative number.
     """
     if persons < 0 or handlers < 0:
         raise ValueError("人数は0以上です。")

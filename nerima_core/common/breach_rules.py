@@ -1,8 +1,9 @@
-"""漏えい等報告の決まり: which cases are reported to the Commission, and by when; national law by date (domain §3.5).
+"""National law on breach reports (漏えい等報告): which incidents are reported to the Commission, and by when.
 
-個人情報の保護に関する法律第68条, 同法施行規則第43条・第44条; for 特定個人情報 番号法第29条の4 and 第2条 of its rule
-(平成27年個人情報保護委員会規則第5号). Where both apply, both reports are owed. Hospitals and clinics report under
-第26条 and 規則第7条・第8条 instead of 第68条; the assembly under 番号法 alone.
+See domain §3.5, 個人情報の保護に関する法律第68条 and 同法施行規則第43条・第44条. For My Number data (特定個人情報), see
+番号法第29条の4 and 第2条 of its rule (平成27年個人情報保護委員会規則第5号). If both laws apply, both reports are
+required. Hospitals and clinics report under 第26条 and 規則第7条・第8条 instead of 第68条. The assembly reports only
+under 番号法.
 """
 
 from collections.abc import Collection, Sequence
@@ -18,14 +19,14 @@ from nerima_core.common.working_days import working_day_on_or_after
 
 
 class Law(TextChoices):
-    """どの法律の報告か."""
+    """The legal provision under which a breach is reported."""
 
     ACT = "act", "個人情報の保護に関する法律第68条第1項"
     MEDICAL = "medical", "個人情報の保護に関する法律第26条第1項"
     MY_NUMBER = "mynumber", "番号法第29条の4第1項"
 
 
-# 番号法第29条の4 binds every 個人番号利用事務等実施者, whatever the Act takes it for.
+# 番号法第29条の4 binds every body that handles My Numbers (個人番号利用事務等実施者), however the Act classifies it.
 LAWS_OF = {
     Body.ORDINARY: (Law.ACT, Law.MY_NUMBER),
     Body.MEDICAL: (Law.MEDICAL, Law.MY_NUMBER),
@@ -37,23 +38,25 @@ OUTSIDE_68 = {
     Body.ASSEMBLY: "議会には法第68条が適用されません（法第2条第11項第2号）。議会の条例などの定めを確認してください。",
 }
 DATA_NAMES = {Law.ACT: "保有個人情報", Law.MEDICAL: "個人データ", Law.MY_NUMBER: "特定個人情報"}
-# 本人への通知 under each law (規則第45条, 第10条; 番号法: 第5条 of its rule).
+# The duty to notify the persons affected (本人への通知) under each law (規則第45条, 第10条; 番号法: 第5条 of its rule).
 NOTICE_ARTICLES = {
     Law.ACT: "個人情報の保護に関する法律第68条第2項",
     Law.MEDICAL: "個人情報の保護に関する法律第26条第2項",
     Law.MY_NUMBER: "番号法第29条の4第2項",
 }
-# A leak of 特定個人情報 that falls under no head is reported all the same, unless it was encrypted. No days are set.
+# Under this guideline, a leak of My Number data that meets no criterion is still reported, unless it was encrypted. It
+# sets no deadline.
 GUIDELINE = "特定個人情報の適正な取扱いに関するガイドライン（行政機関等編）別添2 3B"
 
 
 @dataclass(frozen=True)
 class ReportCriterion:
-    """報告の対象となる事態: one head of a list; in force from `first`.
+    """A statutory criterion (号) that makes a breach reportable to the Commission, in force from `first`.
 
-    `more_than`: persons; a case with more of them falls under the head (None: one person is enough). `is_long`: the
-    final report has 60 days. `by_ordinance`: it needs an ordinance that names 条例要配慮個人情報. `counterpart`: of
-    a clinic's head, the code of the same head in 規則第43条.
+    more_than     the criterion is met only if more persons than this are affected; None if one is enough
+    is_long       the final report is due within 60 days instead of 30
+    by_ordinance  it applies only if an ordinance defines locally sensitive information (条例要配慮個人情報)
+    counterpart   for a criterion of hospitals and clinics, the code of the equivalent one in 規則第43条
     """
 
     code: str
@@ -67,9 +70,9 @@ class ReportCriterion:
     counterpart: str = ""
 
 
-# Since then the Act applies to local public bodies themselves (令和3年法律第37号第51条).
+# Since this date, the Act applies directly to local public bodies (令和3年法律第37号第51条).
 _ACT_FROM = date(2023, 4, 1)
-# 令和2年法律第44号: since then the heads of the rule are these.
+# The My Number criteria below have applied since this date (令和2年法律第44号).
 _MY_NUMBER_FROM = date(2022, 4, 1)
 
 HEADS = (
@@ -118,31 +121,35 @@ HEADS = (
     ),
 )  # fmt: skip
 BY_CODE = {head.code: head for head in HEADS}
-# What is encrypted well falls under no head: the brackets of the first one hold for all (「以下この条…において同じ」).
+# Strongly encrypted data meets no criterion: the exemption in the first criterion's brackets applies to all of them
+# (「以下この条…において同じ」).
 ENCRYPTED_ARTICLES = {
     Law.ACT: "規則第43条第1号かっこ書",
     Law.MEDICAL: "規則第7条第1号かっこ書",
     Law.MY_NUMBER: "特定個人情報の規則第2条第1号かっこ書",
 }
 
-# 規則第44条第1項 「速やかに」: the Commission's yardstick is three to five days, the day of knowing being the first.
+# 規則第44条第1項 says "promptly" (速やかに). The Commission's guidance is three to five days, counting the day of
+# discovery as day 1.
 PROMPT_DAYS = (3, 5)
-# 同条第2項: thirty days, sixty for a case done with a wrongful purpose.
-# These have no date. To spare old incidents, make new numbers depend on the day of knowing.
+# 同条第2項: 30 days, or 60 for a breach committed with a wrongful purpose.
+# These numbers are not dated. If they change, make them depend on the day of discovery, so that old incidents keep
+# their deadlines.
 FINAL_DAYS, LONG_FINAL_DAYS = 30, 60
 
 
 class NotYetLaw(ValueError):
-    """施行前: the head was no law on the day of knowing."""
+    """A reporting criterion was not yet in force on the day that the incident became known."""
 
     def __init__(self, head: ReportCriterion, day: date) -> None:
         super().__init__(f"{head.article}は、{format_date(day)}にはまだ適用されていません。")
 
 
 class Clock(NamedTuple):
-    """報告の期限: of the report under one law, with the heads that it is owed for.
+    """The deadlines for reporting a breach under one law (報告の期限), with the criteria (`heads`) that require it.
 
-    `days`: 30 or 60 of them for the final report; `last_day`: the last of these, before it moves to a working day.
+    `days` is the period for the final report: 30 or 60. `last_day` is the last day of that period, and `final_by` is
+    that day moved to the next working day if necessary.
     """
 
     law: Law
@@ -154,22 +161,25 @@ class Clock(NamedTuple):
 
     @property
     def final_reason(self) -> str:
-        """Why `final_by` is that day: 「30日目の12月29日（水）は閉庁日のため翌開庁日」, or 「30日以内」."""
+        """The Japanese explanation of the final deadline: 「30日以内」, or why it moved to the next working day.
+
+        Example: 「30日目の12月29日（水）は閉庁日のため翌開庁日」.
+        """
         if self.last_day == self.final_by:
             return f"{self.days}日以内"
         return f"{self.days}日目の{month_day(self.last_day)}は閉庁日のため翌開庁日"
 
 
 def first_day(law: Law) -> date:
-    """The first day of knowing for which `law` asks for a report."""
+    """Return the earliest date of discovery for which `law` requires a breach report."""
     return min(head.first for head in HEADS if head.law == law)
 
 
 def clocks(known_on: date, heads: Collection[ReportCriterion]) -> list[Clock]:
-    """報告の期限 of a case known on `known_on` (the first day) that falls under `heads`: one for each law.
+    """Return the reporting deadlines (報告の期限), one Clock per law, for an incident that meets the criteria `heads`.
 
-    The prompt report has no day off. The last day of the final one moves to the next working day; one head with sixty
-    days gives them to the whole report of its law. Raises NotYetLaw.
+    `known_on` counts as day 1. The prompt report's deadline ignores closed days, while the final report's moves to the
+    next working day. One 60-day criterion extends the whole report under its law. Raises NotYetLaw.
     """
     for head in heads:
         if known_on < head.first:
@@ -183,7 +193,7 @@ def clocks(known_on: date, heads: Collection[ReportCriterion]) -> list[Clock]:
 
 
 def counted(known_on: date, law: Law, heads: Sequence[ReportCriterion]) -> Clock:
-    """The days of `clocks`, whether or not the law held on `known_on`: what would be owed, were it owed."""
+    """Return the reporting deadlines under `law`, without checking that the law was in force on `known_on`."""
     first, last = (known_on + timedelta(days=days - 1) for days in PROMPT_DAYS)
     days = LONG_FINAL_DAYS if any(head.is_long for head in heads) else FINAL_DAYS
     last_day = known_on + timedelta(days=days - 1)

@@ -1,6 +1,6 @@
-"""業務登録番号: four digits, a hyphen, two digits, in every spelling of the papers (domain §1.3).
+"""Parses activity numbers (業務登録番号), by default NNNN-NN, in every spelling that documents use (domain §1.3).
 
-A municipality may set another format (9 a digit, A a letter), or none.
+A municipality may set another format, in which 9 means a digit and A a letter, or no format at all.
 """
 
 import re
@@ -14,24 +14,24 @@ from django.utils.functional import lazy
 from nerima_core.common import municipality
 from nerima_core.common.text import fold_dashes, fold_tildes
 
-# With its hyphen a number may lack leading zeros: a spreadsheet takes them off (701-1).
+# A number with a hyphen may lack leading zeros, because spreadsheets remove them (701-1).
 _DIGITS = re.compile(r"([0-9]{3,4})-([0-9]{1,2})|([0-9]{4})([0-9]{2})")
 _FRAMED = re.compile(r"(?:業務)?(?:登録)?(?:番号)?:?第?(.*?)号?")
 _BRACKETED = re.compile(r"[(\[〔【](.*)[)\]〕】]")
 _CELL_BORDERS = re.compile(r"[\s_|]")
 LONGEST = 20
-# Where a number or a name may be typed, a text with hiragana or this ending is the name.
+# Where either a number or a name may be entered, a text with hiragana or one of these endings is a name.
 _NAME = re.compile(r"[ぁ-ねは-ん、。]|[業事]務$")
 _EXAMPLES = re.compile("1309-14|0701-01")
 
 
 class BusinessNumberError(ValueError):
-    """業務登録番号の誤り: its text is the Japanese message for the person who typed."""
+    """A text is not a valid activity number (業務登録番号). The message is in Japanese, for the user."""
 
 
 @dataclass(frozen=True)
 class BusinessNumber:
-    """業務登録番号: the canonical NNNN-NN, and the text exactly as typed or printed."""
+    """An activity number (業務登録番号) in its canonical form, with the text exactly as it was entered or printed."""
 
     number: str
     text: str
@@ -41,13 +41,16 @@ class BusinessNumber:
 
 
 def parse(text: str) -> BusinessNumber:
-    """The number in the municipality's format, in any spelling; BusinessNumberError when it is none."""
+    """Parse an activity number in the municipality's format. Raises BusinessNumberError if the text is not one."""
     return parse_as(text, municipality.last_read().number_format)
 
 
-@lru_cache(maxsize=64)  # a row of an import asks some times in a row
+@lru_cache(maxsize=64)  # an import parses each row's number several times
 def parse_as(text: str, number_format: str) -> BusinessNumber:
-    """As `parse`, in `number_format`. Width, blanks, dashes and the words around a number make no difference."""
+    """Parse an activity number in `number_format`, ignoring character width, spaces, dash style and framing words.
+
+    Raises BusinessNumberError if the text is not such a number.
+    """
     if number_format == municipality.NUMBER_FORMAT:
         return parse_standard(text)
     bare = "".join(_narrow(text).split())
@@ -67,7 +70,9 @@ def parse_as(text: str, number_format: str) -> BusinessNumber:
 
 
 def _fitted(text: str, number_format: str) -> str:
-    """`text` as the format writes it, with the leading zeros that a spreadsheet takes off; empty if it does not fit."""
+    """Return `text` in the canonical form of `number_format`, with leading zeros restored, or "" if it
+    does not match.
+    """
     parts = re.findall("9+|.", "".join(_narrow(number_format).split()))
     patterns = (
         f"[0-9]{{1,{len(part)}}}" if part[0] == "9" else "[A-Z]" if part == "A" else re.escape(part) for part in parts
@@ -88,7 +93,7 @@ def _unreadable(text: str) -> str:
 
 
 def with_example(text: str, number_format: str | None = None) -> str:
-    """A help text whose example (1309-14 or 0701-01) has the municipality's format."""
+    """Return the help text with its example number (1309-14 or 0701-01) rewritten in the municipality's format."""
     if number_format is None:
         number_format = municipality.last_read().number_format
     if number_format == municipality.NUMBER_FORMAT:
@@ -100,11 +105,13 @@ with_example_lazy = lazy(with_example, str)
 
 
 def parse_standard(text: str) -> BusinessNumber:
-    """The number in any spelling: 1309-14, （1309-14）, (1309-14), １３０９－１４, boxes 「1 3 0 9 _ 1 4」.
+    """Parse an activity number in the standard NNNN-NN format, in any spelling.
 
-    Also 701-1 for 0701-01, and with words around it: 第0701-01号, 業務登録番号0701-01. Any dash or
-    wave an IME offers stands for the hyphen, and the empty cell of the boxes may be a blank, a bar or nothing.
-    BusinessNumberError when it is no number; an empty text is none either (ask before: the number may be missing).
+    Accepted are 1309-14, （1309-14）, (1309-14), １３０９－１４, one digit per cell (「1 3 0 9 _ 1 4」), 701-1 for
+    0701-01, and framing words (第0701-01号, 業務登録番号0701-01). Any dash or tilde counts as the hyphen, and the empty
+    cell may be a space, a bar or missing.
+
+    Raises BusinessNumberError for any other text, including an empty one, so check first if the number is optional.
     """
     bare = _unframed(_CELL_BORDERS.sub("", _narrow(text)))
     inside = _BRACKETED.fullmatch(bare)
@@ -116,15 +123,15 @@ def parse_standard(text: str) -> BusinessNumber:
 
 
 def _unframed(text: str) -> str:
-    """Without the words around a number."""
+    """Strip the framing words, such as 業務登録番号 and 第…号, from around a number."""
     framed = _FRAMED.fullmatch(text)
     return framed[1] if framed else text
 
 
 def boxes(number: str | None) -> list[str]:
-    """The seven cells of 第3号様式 for a number in any spelling; seven empty ones for no number (None or blank text).
+    """Split an activity number into the seven cells of Form 3 (第3号様式). All are empty for None or a blank text.
 
-    BusinessNumberError for a text that is no number, and for every text where numbers have another format.
+    Raises BusinessNumberError if the text is not a number, and always if the municipality uses another number format.
     """
     if municipality.last_read().number_format != municipality.NUMBER_FORMAT:
         raise BusinessNumberError("この形式の業務登録番号は、ます目に入りません。")
@@ -135,7 +142,7 @@ def boxes(number: str | None) -> list[str]:
 
 
 def validate_business_number(text: str) -> None:
-    """For model and form fields: a ValidationError (code `business_number`) unless the text is a number."""
+    """Raise ValidationError (code `business_number`) unless the text is a valid activity number."""
     try:
         parse(text)
     except BusinessNumberError as error:

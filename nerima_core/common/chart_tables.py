@@ -1,4 +1,4 @@
-"""図と表: figures that stand on a page twice, as bars and as a table, and once more in its file."""
+"""Statistics that a page shows both as a bar chart and as a table, and that can be exported to a file."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -11,12 +11,12 @@ from nerima_core.common.list_exports import Column
 from nerima_core.common.tables.numeric_cells import FigureText
 
 UNKNOWN = "不明"
-_LABEL = 19  # characters, as many as a phone shows
+_LABEL = 19  # maximum characters of a label, as many as fit on a phone
 
 
 @dataclass(frozen=True)
 class Cell:
-    """図の数: None where nobody knows; with a `url` it leads to the list that it counts."""
+    """A number in a chart, or None if it is unknown. `url` links to the list of the rows that it counts."""
 
     number: int | None
     url: str = ""
@@ -24,7 +24,7 @@ class Cell:
 
 @dataclass(frozen=True)
 class ChartLine:
-    """図の行."""
+    """One row of a chart: a label and a cell for each column."""
 
     label: str
     cells: Sequence[Cell]
@@ -32,7 +32,7 @@ class ChartLine:
 
 @dataclass(frozen=True)
 class Picture:
-    """図: what it counts, by `columns`; without lines it says in `remark` why there is none."""
+    """A bar chart with its table. `what` describes what is counted; `remark` explains why, if there are no lines."""
 
     code: str
     heading: str
@@ -44,18 +44,18 @@ class Picture:
 
     @property
     def chart(self) -> charts.Bars:
-        """Where its bars lie; a long label is whole in the table alone."""
+        """The geometry of the chart's bars. Long labels are truncated here and appear in full only in the table."""
         rows = [(Truncator(line.label).chars(_LABEL), [cell.number for cell in line.cells]) for line in self.lines]
         return charts.bars(self.columns, rows)
 
     @property
     def is_wide(self) -> bool:
-        """Whether it needs the width of the page: for its columns, or for labels that a half would break often."""
+        """Whether the chart needs the full page width, because it has several columns or long labels."""
         return len(self.columns) > 1 or any(len(line.label) > _LABEL for line in self.lines)
 
     @property
     def about(self) -> str:
-        """The picture in a sentence, for whoever does not see it."""
+        """A short Japanese summary of the chart that names its largest value, for screen readers."""
         known = [
             (cell.number, line.label if len(self.columns) == 1 else f"{line.label}の{column}")
             for line in self.lines
@@ -69,14 +69,14 @@ class Picture:
 
     @property
     def total(self) -> list[int]:
-        """合計 of each column, where its lines count parts of one whole."""
+        """The total (合計) of each column, or `[]` if the chart's rows are not parts of one whole."""
         if not self.adds_up:
             return []
         return [sum(line.cells[place].number or 0 for line in self.lines) for place in range(len(self.columns))]
 
 
 class ChartExportRow(NamedTuple):
-    """書き出す行: one figure of a picture."""
+    """A row of the export file, which contains one number of a chart."""
 
     picture: Picture
     label: str
@@ -85,7 +85,7 @@ class ChartExportRow(NamedTuple):
 
 
 def exported_label(label: str) -> str:
-    """Return the name of a figure or a chart of the annual report in files, which call an incident 事務処理ミス."""
+    """Return an annual report label as export files spell it, with 事務処理ミス in place of 事故 (incident)."""
     return label.replace("事故", "事務処理ミス")  # released
 
 
@@ -99,7 +99,7 @@ COLUMNS = [
 
 
 def rows(pictures: Iterable[Picture]) -> Iterator[ChartExportRow]:
-    """Every figure of the pictures."""
+    """Yield an export row for every number in the charts."""
     for picture in pictures:
         for line in picture.lines:
             for column, cell in zip(picture.columns, line.cells, strict=True):

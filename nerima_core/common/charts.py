@@ -1,22 +1,23 @@
-"""棒グラフ: where columns and bars stand, for the SVG of templates/ui/_columns.html and templates/ui/_bars.html.
+"""Computes the geometry of column and bar charts for the SVG in templates/ui/_columns.html and _bars.html.
 
-Own code: the charting libraries for SVG write style elements and scripts into the picture (pygal) or carry a drawing
-engine with them (matplotlib); the Content-Security-Policy refuses the first, and columns and bars need neither.
-Columns stand in whole units of a viewBox. Bars lie in percent of the width that there is, so that the words beside them
-keep their size on a phone.
+No charting library is used. pygal writes style elements and scripts into the SVG, which the Content-Security-Policy
+blocks, and matplotlib brings a whole drawing engine. Simple charts need neither.
+
+Columns are measured in whole units of a viewBox. Bars are measured in percent of the available width, so that their
+labels keep their size on a phone.
 """
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 
 WIDTH, HEIGHT = 520, 200
-_LEFT, _TOP, _FOOT = 40, 20, 28  # room for the figures at the left, above the highest column, and the labels
-_LINES = 5  # at most, above the ground
+_LEFT, _TOP, _FOOT = 40, 20, 28  # margins for the axis numbers, above the highest column, and for the labels
+_LINES = 5  # maximum number of grid lines above the baseline
 
 
 @dataclass(frozen=True)
 class Column:
-    """棒: its label and value, its box, and the middle on which the words stand."""
+    """One vertical bar of a chart: its label, value and rectangle, and the x coordinate of its center."""
 
     label: str
     value: int
@@ -29,7 +30,7 @@ class Column:
 
 @dataclass(frozen=True)
 class Columns:
-    """棒グラフ: `lines` are (y, figure) of the axis, the ground first."""
+    """The geometry of a column chart. `lines` contains `(y, value)` for each grid line, starting at the baseline."""
 
     width: int
     height: int
@@ -41,7 +42,7 @@ class Columns:
 
 
 def columns(points: Sequence[tuple[str, int]]) -> Columns:
-    """One column for each (label, value); values are not negative. Without points an empty picture."""
+    """Lay out a chart with one column per `(label, value)`. Values must not be negative; `points` may be empty."""
     step = _step(max((value for _, value in points), default=0))
     top = max(1, -(-max((value for _, value in points), default=0) // step)) * step
     ground = HEIGHT - _FOOT
@@ -57,13 +58,13 @@ def columns(points: Sequence[tuple[str, int]]) -> Columns:
     return Columns(WIDTH, HEIGHT, _LEFT, ground, HEIGHT - 8, drawn, lines)
 
 
-_LABELS = 22  # percent of the width, where the labels stand beside several columns
-_LONGEST = {True: 0.44, False: 0.78}  # of its column; the figure stands behind it
+_LABELS = 22  # percent of the width reserved for labels in a chart with several columns
+_LONGEST = {True: 0.44, False: 0.78}  # the longest bar's share of its column, leaving room for its number
 
 
 @dataclass(frozen=True)
 class Bar:
-    """横棒: the value (None: nobody knows), where it begins, how long it is, and where its figure stands."""
+    """One horizontal bar: its value (None if unknown), and its start, width and end as percentages."""
 
     value: int | None
     x: str
@@ -73,7 +74,7 @@ class Bar:
 
 @dataclass(frozen=True)
 class BarRow:
-    """横棒の行: its label and bars; `words`, `top` and `foot` are the heights of the label, the bars, the figures."""
+    """One row of a bar chart. `words`, `top` and `foot` are the y coordinates of its label, bars and numbers."""
 
     label: str
     words: int
@@ -84,7 +85,10 @@ class BarRow:
 
 @dataclass(frozen=True)
 class Bars:
-    """横棒の図: `headings` are (x, words) of its columns; one column needs none."""
+    """The geometry of a horizontal bar chart.
+
+    `headings` has `(x, text)` per column, and is empty for a single column.
+    """
 
     height: int
     headings: list[tuple[str, str]]
@@ -92,9 +96,9 @@ class Bars:
 
 
 def bars(headings: Sequence[str], rows: Sequence[tuple[str, Sequence[int | None]]]) -> Bars:
-    """A bar for each value of each (label, values); each column has its own scale.
+    """Lay out a horizontal bar chart with one bar per value of each `(label, values)`. Each column has its own scale.
 
-    The labels of a single column stand above its bars, so that long ones fit on a phone.
+    With a single column, the labels go above the bars, so that long ones fit on a phone.
     """
     is_single = len(headings) == 1
     left, head, row = (0, 0, 40) if is_single else (_LABELS, 24, 32)
@@ -119,12 +123,12 @@ def _percent(number: float) -> str:
 
 
 def share(value: int, most: int) -> int:
-    """The length of a bar beside a figure, of 100."""
+    """Return `value` as a whole percentage of `most`, for the length of a bar; 0 if `most` is 0."""
     return 100 * value // most if most else 0
 
 
 def _step(most: int) -> int:
-    """1, 2, 5, 10, 20, …: the smallest with which at most `_LINES` lines reach `most`."""
+    """Return the smallest axis step (1, 2, 5, 10, 20, …) with which at most `_LINES` grid lines reach `most`."""
     step, digits = 1, 0
     while step * _LINES < most:
         step = (2, 5, 10)[digits % 3] * 10 ** (digits // 3)

@@ -9,15 +9,15 @@ from nerima_core.common import municipality
 
 
 class ProjectCommand(BaseCommand):
-    """Checks the settings before it runs, and nothing else.
+    """A management command that runs only the system checks of the settings.
 
-    The other system checks inspect the source, which is the same at every call, and import every view to do so: that
-    doubles the start-up time. `check`, `migrate` and `db_worker` run them all.
+    The other checks inspect the source code, which is the same on every run, and import every view to do so. That
+    doubles the start-up time. `check`, `migrate` and `db_worker` run all checks.
     """
 
     requires_system_checks = [Tags.security]
 
     def execute(self, *args: Any, **options: Any) -> Any:
-        """In the municipality's words."""
+        """Run the command with the municipality's details loaded on demand, so that its output uses the local terms."""
         with municipality.holding(reads_on_demand=True):
             return super().execute(*args, **options)

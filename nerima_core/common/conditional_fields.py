@@ -1,8 +1,8 @@
-"""Questions that a form shows only once they apply.
+"""Follow-up questions that a form shows only when they apply.
 
-A choice reveals what follows it by the stylesheet alone (static/css/forms.css): its option carries numbers in
-`data-asks`, and a later sibling of its field carries one of them in `data-asked`. Whether a text differs from the
-stored one is beyond a stylesheet, so a `FollowUpField` is revealed by a script, or else by saving.
+A choice reveals its follow-ups by CSS alone (static/css/forms.css): its option lists numbers in `data-asks`, and a
+later sibling of its field has one of them in `data-asked`. CSS cannot detect that a text differs from the stored one,
+so a `FollowUpField` is revealed by a script, or else when the form is submitted.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -15,12 +15,15 @@ from django.forms.boundfield import BoundField
 
 from nerima_core.common.row_fields import RowsFormField, RowsWidget
 
-MOST_FOLLOW_UPS = 8  # the numbers that the stylesheet knows
+MOST_FOLLOW_UPS = 8  # the stylesheet has rules for this many follow-up numbers
 _TYPED_INTO = (forms.TextInput, forms.Textarea, forms.NumberInput, forms.EmailInput, forms.URLInput)
 
 
 class AskingWidget(forms.widgets.ChoiceWidget):
-    """`asks` gives, for a choice's value, the numbers of the follow-ups that it reveals, separated by spaces."""
+    """A choice widget whose options reveal follow-up fields.
+
+    `asks` maps a choice's value to the space-separated numbers of the follow-ups that it reveals.
+    """
 
     asks: Mapping[str, str] = {}
 
@@ -32,11 +35,14 @@ class AskingWidget(forms.widgets.ChoiceWidget):
 
 
 class AskingSelect(AskingWidget, forms.Select):
-    """A select whose choices reveal follow-ups."""
+    """A select widget whose choices reveal follow-up fields."""
 
 
 class AskingRadios(AskingWidget, forms.RadioSelect):
-    """Radio buttons whose choices reveal follow-ups. Those in `barred` cannot be chosen, and `rare` are folded."""
+    """Radio buttons whose choices reveal follow-up fields.
+
+    Values in `barred` are disabled, and `rare` ones collapsed.
+    """
 
     barred: frozenset[str] = frozenset()
     rare: frozenset[str] = frozenset()
@@ -60,20 +66,25 @@ class AskingRadios(AskingWidget, forms.RadioSelect):
 
 
 def keep_in_view_once_typed(field: forms.Field) -> None:
-    """The stylesheet tells by a blank placeholder that a follow-up holds text, and then never hides it."""
+    """Give a text input a blank placeholder, which lets the CSS keep a follow-up field visible once it
+    contains text.
+    """
     if isinstance(field.widget, _TYPED_INTO):
         field.widget.attrs["placeholder"] = " "
 
 
 def is_typed(field: BoundField) -> bool:
-    """Return whether it was sent with a text, which has kept its follow-up in view."""
+    """Return whether the field was submitted with free text in it, which keeps a follow-up field visible."""
     if isinstance(field.field, RowsFormField):
         return any(row.get(column.name) for row in field.data for column in field.field.columns if not column.choices)
     return isinstance(field.field.widget, _TYPED_INTO) and bool(str(field.data or "").strip())
 
 
 def drop_answers(form: forms.BaseForm, fields: Iterable[BoundField]) -> None:
-    """Before validation: the page had hidden these fields, so they are read as if nothing were chosen."""
+    """Remove the submitted choices of `fields`, which the page had hidden, and make those fields optional.
+
+    Text inputs are left alone. Call this before validation.
+    """
     data = form.data.copy()  # type: ignore[attr-defined]
     for field in fields:
         widget = field.field.widget
@@ -88,7 +99,7 @@ def drop_answers(form: forms.BaseForm, fields: Iterable[BoundField]) -> None:
 
 @dataclass(frozen=True)
 class RareHelp:
-    """Help that stands folded under its field, behind the name of the `case` that it concerns."""
+    """Collapsed help text under a field, for a rare situation. `case` names the situation and serves as the heading."""
 
     case: str
     text: str
@@ -100,9 +111,10 @@ def with_rare_help[FieldType: forms.Field](field: FieldType, case: str, text: st
 
 
 class FollowUpField(forms.ChoiceField):
-    """The page's script shows it as soon as a field that it `follows` changes. Without script, saving does.
+    """A radio question that is hidden until one of the fields in `follows` changes.
 
-    Each of `follows` is a field's name, or `name=value` where only a change to that value counts.
+    A script reveals it at once; without JavaScript, submitting the form does. Each entry of `follows` is a field name,
+    or `name=value` if only a change to that value counts.
     """
 
     def __init__(self, label: str, choices: Sequence[tuple[str, str]], follows: Sequence[str], help_text: str) -> None:
@@ -119,7 +131,7 @@ class FollowUpField(forms.ChoiceField):
 
 
 def require_answer(form: forms.BaseForm, name: str, question: str) -> None:
-    """In `clean`, show the follow-up, and hold the form back until it is answered."""
+    """Reveal the follow-up field `name`, and add `question` as its error if it is unanswered. Call this in `clean`."""
     vars(form.fields[name])["applies"] = True
     if form.cleaned_data.get(name) == "":
         form.add_error(name, ValidationError(question, code="question"))

@@ -1,4 +1,4 @@
-"""The days left until a deadline, as every page, list and notification words them."""
+"""The wording of the days left until a deadline, shared by all pages, lists and notifications."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -8,15 +8,15 @@ from typing import Self
 from nerima_core.common.wareki import format_date
 from nerima_core.common.working_days import is_closed
 
-_FAR = 180  # days, beyond which a day is named with its year
+_FAR = 180  # days; a date further away is shown with its year
 
 
 @dataclass(frozen=True)
 class Countdown:
-    """`days` left; negative once the deadline has passed.
+    """The days left until a deadline. `days` is negative once the deadline has passed.
 
-    until       the last open day, where the days are counted to it because the deadline is a closed day
-    closed_to   the deadline, where no open day is left before it
+    until       the last working day, if the days are counted to it because the deadline is a closed day
+    closed_to   the deadline, if no working day is left before it
     """
 
     days: int
@@ -25,7 +25,10 @@ class Countdown:
 
     @classmethod
     def to(cls, deadline: date, today: date, closed: Callable[[date], bool] = is_closed) -> Self:
-        """Counted to the last day on which anybody can work. The deadline itself stays: only after it is it overdue."""
+        """Return the countdown from `today` to the last working day on or before `deadline`.
+
+        The deadline itself does not move: the countdown becomes overdue only after it.
+        """
         last = deadline
         while last >= today and closed(last):
             last -= timedelta(days=1)
@@ -35,7 +38,7 @@ class Countdown:
 
     @property
     def note(self) -> str:
-        """「（12月28日まで）」, which says why the days are fewer than the deadline suggests."""
+        """A note such as 「（12月28日まで）」 on why fewer days are left than the deadline suggests, or ""."""
         if self.closed_to:
             return "（閉庁日）"
         if not (self.until and self.days):
@@ -44,7 +47,9 @@ class Countdown:
 
     @property
     def last_day(self) -> str:
-        """What is shown in place of 「あと0日」."""
+        """The text shown instead of "0 days left": "by today" (本日まで), or the deadline if only closed
+        days remain.
+        """
         return f"{_month_day(self.closed_to) if self.closed_to else '本日'}まで"
 
     def __str__(self) -> str:

@@ -1,4 +1,7 @@
-"""A marker file that shows a process to have ended before it could note how. It needs neither settings nor database."""
+"""Marker files that reveal that a process died before it could record its outcome.
+
+This module needs neither Django's settings nor a database.
+"""
 
 import fcntl
 import os
@@ -9,16 +12,16 @@ BACKUP = "last-backup-started"  # in VAR_DIR
 
 
 def begin(marker: Path) -> None:
-    """Lock a new `marker` for as long as this process lives. Whoever notes the outcome removes it."""
+    """Create the marker file and lock it until this process exits. The code that records the outcome must remove it."""
     with suppress(OSError):
-        marker.unlink(missing_ok=True)  # it may be root's
+        marker.unlink(missing_ok=True)  # the old marker may be owned by root
         descriptor = os.open(marker, os.O_CREAT | os.O_WRONLY)
         fcntl.flock(descriptor, fcntl.LOCK_EX)
         os.fchmod(descriptor, 0o644)
 
 
 def abandoned_at(marker: Path) -> float | None:
-    """When the attempt began, if its process is gone."""
+    """Return the marker's timestamp if the process that created it has died; None if it is missing or still locked."""
     with suppress(OSError), marker.open() as file:
         fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
         return os.fstat(file.fileno()).st_mtime

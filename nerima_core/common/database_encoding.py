@@ -1,4 +1,4 @@
-"""A PostgreSQL database must be UTF8: another encoding refuses or miscounts Japanese text."""
+"""Checks that a PostgreSQL database uses UTF8. Other encodings reject Japanese text or miscount its length."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -10,7 +10,10 @@ CREATE = "createdb --template template0 --encoding UTF8 --locale C.UTF-8"
 
 
 def check(databases: Iterable[str] | None = None, **kwargs: Any) -> list[Error]:
-    """Asked before a start, `migrate`, a backup and a restore."""
+    """Return an error for each of the PostgreSQL `databases` whose encoding is not UTF8.
+
+    This runs before start-up, `migrate`, a backup and a restore.
+    """
     errors = []
     for alias in databases or []:
         if connections[alias].vendor != "postgresql":

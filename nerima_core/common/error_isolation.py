@@ -1,15 +1,18 @@
-"""Work on many rows, in which one that fails does not stop the others."""
+"""Processes many rows so that one row's failure does not stop the others."""
 
 import logging
 from collections.abc import Callable, Iterable
 
 logger = logging.getLogger("common.failures")
 
-_AWAY_IN_A_ROW = 5  # then it is the store that is away, and each further row would only wait for it
+_AWAY_IN_A_ROW = 5  # after this many transient errors in a row, the storage is down and further rows would only wait
 
 
 def each[Row, Result](rows: Iterable[Row], work: Callable[[Row], Result]) -> list[Result]:
-    """The results of `work` for all `rows`. Each failure is logged, and the first is raised after the last row."""
+    """Call `work` on every row and return the results, continuing past rows that fail.
+
+    Each exception is logged, and the first is re-raised at the end. Five transient errors in a row stop the loop early.
+    """
     results, first, away = [], None, 0
     for row in rows:
         try:

@@ -1,4 +1,4 @@
-"""Questions about an outside event or a verdict, which a page serves with nothing chosen."""
+"""Form fields with no preselected answer, for questions about outside events or decisions."""
 
 from typing import Any
 
@@ -9,14 +9,17 @@ from django.utils.safestring import SafeString
 
 
 def question(label: str, choices: object, *, required: bool = True, help_text: str = "") -> forms.ChoiceField:
-    """Return radio buttons with nothing chosen."""
+    """Return a choice field shown as radio buttons, with none preselected."""
     options: dict[str, Any] = {"label": label, "choices": choices, "help_text": help_text}
     widget = forms.RadioSelect(attrs={"class": "boxes choice-cards"})
     return forms.ChoiceField(required=required, widget=widget, **options)
 
 
 class YesOrNoField(forms.Field):
-    """Two radio buttons in place of a tick box. Unlike in a BooleanField, no is an answer to a required question."""
+    """A boolean field shown as two radio buttons.
+
+    Unlike in a BooleanField, "no" is a valid answer when it is required.
+    """
 
     def clean(self, value: object) -> bool:
         if self.required and value in self.empty_values:
@@ -25,22 +28,24 @@ class YesOrNoField(forms.Field):
 
 
 def yes_or_no(label: str, *, yes: str, no: str) -> YesOrNoField:
-    """Return a question for a verdict that an unticked box would give silently."""
+    """Return a required yes/no radio field, for a decision that an unchecked checkbox would make unnoticed."""
     widget = forms.RadioSelect(attrs={"class": "boxes choice-cards"}, choices=[("False", no), ("True", yes)])
     return YesOrNoField(label=label, widget=widget)
 
 
 def ask[FieldType: forms.Field](field: FieldType) -> FieldType:
-    """Make the page post a marker beside a field that can appear after the page was opened.
+    """Make the field render a hidden marker input, so that `was_asked` can tell whether the page showed it.
 
-    An unticked box posts nothing, so only `was_asked` tells it from one that the page did not show.
+    Use it for a field that may be added after the page was opened: an unchecked checkbox posts nothing by itself.
     """
     vars(field)["has_marker"] = True
     return field
 
 
 def was_asked(form: forms.BaseForm, name: str) -> bool:
-    """Return whether the POST comes from a page that showed this question."""
+    """Return whether the submitted data comes from a page that showed the field `name`, judging by its
+    hidden marker.
+    """
     return _marker_name(form.add_prefix(name)) in form.data
 
 
@@ -51,7 +56,7 @@ def marker(bound_field: BoundField) -> SafeString:
 
 
 def served_values(form: forms.BaseForm) -> dict[str, object]:
-    """Return what the form's page would post untouched, with its markers."""
+    """Return the data that the form's page would post if left unchanged, including the hidden marker inputs."""
     values = {field.html_name: field.value() for field in form}
     return values | {_marker_name(field.html_name): "1" for field in form if marker(field)}
 

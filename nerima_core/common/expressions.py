@@ -6,37 +6,40 @@ from django.db.models import DateField, Func, IntegerField, QuerySet, Subquery
 
 
 class FirstDayOfFiscalYear(Func):
-    """1 April of a year. Comparing with it is cheap: on SQLite, `ExtractYear` calls Python for every row."""
+    """A database expression for April 1 of the given year.
+
+    Comparing with it is cheaper than `ExtractYear`, which on SQLite calls Python for every row.
+    """
 
     template = "MAKE_DATE(GREATEST(%(expressions)s, 1), 4, 1)"
     output_field = DateField()
 
     def as_sqlite(self, compiler: Any, connection: Any, **extra: Any) -> Any:
-        """SQLite keeps a date as ISO text."""
+        # SQLite stores a date as ISO text.
         template = "SUBSTR(10000 + MAX(%(expressions)s, 1), 2) || '-04-01'"
         return self.as_sql(compiler, connection, template=f"({template})", **extra)
 
 
 class YearAfter(Func):
-    """The same day a year later; 28 February for a leap day."""
+    """A database expression for the same date one year later. February 29 becomes February 28."""
 
     template = "CAST(%(expressions)s + INTERVAL '1 year' AS date)"
     output_field = DateField()
 
     def as_sqlite(self, compiler: Any, connection: Any, **extra: Any) -> Any:
-        """SQLite would go on to 1 March."""
+        # SQLite would turn February 29 into March 1.
         template = "DATE(REPLACE(%(expressions)s, '-02-29', '-02-28'), '+1 year')"
         return self.as_sql(compiler, connection, template=template, **extra)
 
 
 class DayBefore(Func):
-    """The last day of a half-open period."""
+    """A database expression for the day before a date, such as the last day of a period with an exclusive end."""
 
     template = "(%(expressions)s - 1)"
     output_field = DateField()
 
     def as_sqlite(self, compiler: Any, connection: Any, **extra: Any) -> Any:
-        """SQLite keeps a date as ISO text."""
+        # SQLite stores a date as ISO text.
         return self.as_sql(compiler, connection, template="DATE(%(expressions)s, '-1 day')", **extra)
 
 

@@ -1,4 +1,4 @@
-"""入力らんの文字: what stands in the boxes of a form, right or wrong, as a person reads it."""
+"""Renders the values of a form's fields as readable text, whether or not they are valid."""
 
 from collections.abc import Iterable
 from copy import copy
@@ -12,7 +12,7 @@ from nerima_core.common.row_fields import RowsFormField
 
 
 def text_in(field: BoundField) -> str:
-    """What stands in a box: labels of choices, a row a line."""
+    """Return the field's value as readable text, with labels for choices and one line per row of a table."""
     value = field.value()
     if isinstance(field.field, RowsFormField):
         columns = field.field.columns
@@ -23,7 +23,10 @@ def text_in(field: BoundField) -> str:
 
 
 def one_text(field: BoundField) -> str:
-    """As `text_in`, fit to be compared: whether a lone box is ticked, no file, line ends of one kind."""
+    """Return the field's value as readable text, normalized for comparison.
+
+    A checkbox is described as checked or unchecked, a file gives "", and line breaks become LF.
+    """
     if isinstance(field.field, forms.FileField):
         return ""
     if isinstance(field.field, forms.BooleanField):
@@ -32,20 +35,23 @@ def one_text(field: BoundField) -> str:
 
 
 def typed_in(form: forms.BaseForm) -> list[tuple[str, str]]:
-    """Label and text of every box in which something was typed, to be copied where it can no longer be saved."""
+    """Return `(label, text)` for each visible field that the user filled in or changed.
+
+    This lets users copy their input when the form can no longer be saved.
+    """
     texts = [(field, _typed_text(field)) for field in form if not field.is_hidden]
     return [(str(field.label), text) for field, text in texts if text and not _is_as_opened(field, text)]
 
 
 def _is_as_opened(field: BoundField, text: str) -> bool:
-    """Whether a box was sent with the text that it opens with."""
+    """Return whether the field was submitted with its initial text."""
     unbound = copy(field.form)
     unbound.is_bound = False
     return field.form.is_bound and text == _typed_text(field.field.get_bound_field(unbound, field.name))
 
 
 def _typed_text(field: BoundField) -> str:
-    """Nothing for a choice that was not made or a box that was not ticked."""
+    """Return the field's input as readable text, or "" for an empty choice or an unchecked checkbox."""
     value = field.value()
     if isinstance(field.field, RowsFormField):
         rows = [row_text((column.label, column.shown(row)) for column in field.field.columns) for row in value or []]
@@ -55,12 +61,12 @@ def _typed_text(field: BoundField) -> str:
 
 
 def row_text(cells: Iterable[tuple[str, str]]) -> str:
-    """A table's row in one line: each cell that is filled, behind the name of its column."""
+    """Format a table row's `(column, text)` pairs as one line of 「column：text」, skipping empty cells."""
     return "　".join(f"{column}：{text.strip()}" for column, text in cells if text.strip())
 
 
 def _words(field: BoundField, value: Any) -> str:
-    """The label of a choice, else the value as typed."""
+    """Return the label of the field's choice `value`, or else the value as a string; "" for None."""
     if value is None:
         return ""
     choices: Any = getattr(field.field, "choices", None) or ()

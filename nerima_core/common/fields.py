@@ -1,4 +1,4 @@
-"""部分日付の列: PartialDate as one text column, sortable and comparable by its first and last day."""
+"""Model and form fields for partial dates (部分日付), stored as one text column that sorts by first and last day."""
 
 import re
 from contextvars import ContextVar
@@ -18,8 +18,8 @@ from nerima_core.common.values import Read, dates
 from nerima_core.common.values.dates import Around, DateDirection
 from nerima_core.common.wareki import BLANK, PartialDate
 
-MAX_TYPED = 100  # longer than any date; a whole sentence pasted by mistake is answered, not stored
-# A label says in its tense whether the day has come. The first that fits holds.
+MAX_TYPED = 100  # longer than any date, so a sentence pasted by mistake is rejected
+# Patterns that infer from a field's label whether its date is past or future. The first match wins.
 _SIDES = {
     DateDirection.PAST: re.compile(
         r"[ただ](?:年月)?日|した審議会|前回の|証明書の日付|\A(?:登録)?年月日"
@@ -30,14 +30,14 @@ _SIDES = {
     ),
     DateDirection.DUE: re.compile("期限"),
 }
-# What `AfterStepMiddleware` says after a form was saved.
+# Messages about dates that were completed from short input. `AfterStepMiddleware` shows them after the save.
 completed_dates: ContextVar[list[str]] = ContextVar("completed_dates")
 
 
 def parse_date_input(text: str) -> PartialDate:
-    """The date meant by a text that somebody typed.
+    """Parse a date that a user entered.
 
-    ValidationError with the Japanese message of `common.wareki`; its code is `partial_date`.
+    Raises ValidationError (code `partial_date`) with the Japanese message from `common.wareki`.
     """
     try:
         return wareki.parse(text)
@@ -46,14 +46,14 @@ def parse_date_input(text: str) -> PartialDate:
 
 
 def refusal_of(error: ValueError) -> ValidationError:
-    """As `parse_date_input` raises it."""
+    """Convert a date parsing error into a ValidationError with the code `partial_date`."""
     return ValidationError("%(fault)s", "partial_date", {"fault": str(error)})
 
 
 def to_partial_date(value: Any) -> PartialDate:
-    """Whatever a program has for a date: a PartialDate, a date, column text, typed text, or None (blank).
+    """Convert a PartialDate, a date, stored column text, user input or None (blank) to a PartialDate.
 
-    ValidationError as `parse_date_input`.
+    Raises ValidationError for a text that is not a date.
     """
     if isinstance(value, PartialDate):
         return value
@@ -64,13 +64,14 @@ def to_partial_date(value: Any) -> PartialDate:
     try:
         return PartialDate.deserialise(value)
     except ValueError:
-        return parse_date_input(value)  # no column text, so somebody typed it
+        return parse_date_input(value)  # not in the stored format, so it is user input
 
 
 class PartialDateFormField(forms.Field):
-    """部分日付の入力欄: one text box; cleans to a PartialDate that keeps what was typed, blanks included.
+    """A text input for a partial date (部分日付). It cleans to a PartialDate that keeps the text as entered.
 
-    「12/24」 is the nearest such day on its `side` of today, which the label says unless it is given.
+    A date without a year, such as 「12/24」, means the nearest such day on `side` of today (past or future). By
+    default, `side` is inferred from the label.
     """
 
     default_error_messages = {"too_long": f"日付は{MAX_TYPED}文字までで入力してください。"}
@@ -81,12 +82,15 @@ class PartialDateFormField(forms.Field):
 
     @property
     def side(self) -> DateDirection:
-        """Where its day lies, seen from today."""
+        """Whether the field expects a past or a future date: the `side` argument, else inferred from the label."""
         said = (side for side, words in _SIDES.items() if words.search(str(self.label or "")))
         return self._side or next(said, DateDirection.EITHER)
 
     def to_python(self, value: Any) -> PartialDate:
-        """The date meant by the text typed. Column text is none: days that contradict the spelling cannot be sent."""
+        """Parse the entered text into a PartialDate, and queue a message for the user if it had to be completed.
+
+        The stored column format is not accepted, so a client cannot submit days that contradict the text.
+        """
         if not isinstance(value, str):
             return to_partial_date(value)
         day = self.read(value).value
@@ -95,7 +99,10 @@ class PartialDateFormField(forms.Field):
         return day
 
     def read(self, text: str) -> Read[PartialDate]:
-        """With the time of day that was typed behind it, which no date holds. Raises ValidationError."""
+        """Parse the text, and return the date together with any time of day that was ignored.
+
+        Raises ValidationError.
+        """
         if len(text) > MAX_TYPED:
             raise ValidationError(self.error_messages["too_long"], code="too_long")
         words, unused = dates.bare(text)
@@ -108,11 +115,11 @@ class PartialDateFormField(forms.Field):
             raise refusal_of(error) from error
 
     def parse(self, text: str, around: Around) -> PartialDate:
-        """Raises ValueError."""
+        """Parse the text as a date, using `around` to supply a missing year. Raises ValueError."""
         return dates.date_of(text, around)
 
     def echo(self, text: str) -> dict[str, str]:
-        """The context of ui/_date_echo.html."""
+        """Return the context for ui/_date_echo.html, which shows how the text is interpreted or why it is invalid."""
         try:
             day, unused = self.read(text)
         except ValidationError as refusal:
@@ -120,7 +127,9 @@ class PartialDateFormField(forms.Field):
         return self.understood(day) | {"unused": unused, "year": "年を補いました" * bool(day and day.text not in text)}
 
     def understood(self, day: PartialDate) -> dict[str, str]:
-        """A whole day goes without saying; only what is less than a day is named, and an era that was not typed."""
+        """Return the display text of a parsed date, plus its precision if it is not a day and its era if that was
+        guessed.
+        """
         is_eraless = day.start and len(wareki.readings_without_era(day.text)) > 1
         return {
             "understood": day.display(),
@@ -129,42 +138,47 @@ class PartialDateFormField(forms.Field):
         }
 
     def validate(self, value: PartialDate) -> None:
-        """A template not filled in is as missing as an empty box."""
+        """Raise ValidationError if a required date is blank, which includes a date template that is not filled in."""
         if self.required and value.is_blank:
             raise ValidationError(self.error_messages["required"], code="required")
 
     def prepare_value(self, value: Any) -> Any:
-        """What stands in the box: the text as typed."""
+        """Return the text to show in the input: for a PartialDate, the text as it was entered."""
         return value.text if isinstance(value, PartialDate) else value
 
     def has_changed(self, initial: Any, data: Any) -> bool:
-        """Whether the text differs; a date respelt is a change, for the spelling is kept."""
+        """Return whether the text differs.
+
+        Another spelling of the same date is a change, because the spelling is stored.
+        """
         return not self.disabled and (self.prepare_value(initial) or "") != (data or "")
 
 
 class PartialDateAttribute(DeferredAttribute):
-    """The attribute on a row: what is assigned is understood at once, so that it is always a PartialDate."""
+    """A model attribute descriptor that converts an assigned value to a PartialDate immediately."""
 
     def __set__(self, instance: models.Model, value: Any) -> None:
-        # F("…") and other expressions wait for the database.
+        # F("…") and other expressions are left for the database to evaluate.
         understood = value if hasattr(value, "resolve_expression") else self.field.to_python(value)
         instance.__dict__[self.field.attname] = understood
 
 
 class PartialDateField(models.Field):
-    """部分日付: one text column `START/END/PRECISION/original` (see `PartialDate.serialise`), never null.
+    """A model field for a partial date (部分日付), stored as the text `START/END/PRECISION/original` and never null.
 
-    Left alone it is the blank date; `blank=False` demands a date, `blank=True` also takes a template not filled in.
-    Assigning takes a PartialDate, a date, or text as typed; nonsense raises a ValidationError at once.
+    See `PartialDate.serialise` for the format. The default is the blank date. `blank=False` requires a date;
+    `blank=True` also accepts a date template that is not filled in. You can assign a PartialDate, a date or user input;
+    an invalid text raises ValidationError immediately.
 
-    Transforms, for filter, order_by, F and CheckConstraint, on SQLite and PostgreSQL:
+    These transforms work in filter, order_by, F and CheckConstraint, on SQLite and PostgreSQL:
 
-    - `__start`, `__end`: the day as ISO text, compared with a date, an ISO text or another such transform; read by
-      `values_list` as a date or None. Both are "" for a blank, `__end` is "" for 以降継続. "" sorts before every day:
-      `__end__lt` and `__end__lte` find blanks and open ends, `__end__gte` does not. Ask `__end=""` beside it.
+    - `__start`, `__end`: the day as ISO text, comparable with a date, an ISO text or another such transform.
+      `values_list` returns a date or None. Both are "" for a blank date, and `__end` is "" for an open period
+      (以降継続). "" sorts before every day, so `__end__lt` and `__end__lte` match blanks and open periods, but
+      `__end__gte` does not: add `__end=""` to it.
     - `__precision`: day, third, month_end, month, year, fiscal_year, open, blank.
 
-    The whole column sorts by start, then end. `exact` on the whole compares the spelling too.
+    The column itself sorts by start, then end. `exact` on the column also compares the spelling.
     """
 
     description = "部分日付"
@@ -175,7 +189,7 @@ class PartialDateField(models.Field):
         super().__init__(*args, **kwargs)
 
     def deconstruct(self) -> Any:
-        """As Django's, without what is the default here."""
+        """Deconstruct the field, omitting `default` if it is the standard blank date."""
         name, path, args, kwargs = super().deconstruct()
         if kwargs.get("default") is wareki.blank:
             del kwargs["default"]
@@ -195,25 +209,25 @@ class PartialDateField(models.Field):
         return value if hasattr(value, "resolve_expression") else self.to_python(value).serialise()
 
     def value_to_string(self, obj: models.Model) -> str:
-        """The column text; what dumpdata writes and loaddata reads."""
+        """Return the stored column text, which dumpdata writes and loaddata reads."""
         return str(self.get_prep_value(self.value_from_object(obj)))
 
     def validate(self, value: Any, model_instance: models.Model | None) -> None:
-        """Refuse a blank where a date is required."""
+        """Raise ValidationError if the date is blank and the field does not allow that."""
         if not self.blank and value.is_blank:
             raise ValidationError(self.error_messages["blank"], code="blank")
 
     def formfield(self, **kwargs: Any) -> Any:
-        """One line of text."""
+        """Return a PartialDateFormField, which is a single text input."""
         defaults: dict[str, Any] = {"form_class": PartialDateFormField}
         if self.default is wareki.blank:
-            # Django would print a second, hidden box for a default that is a function; a blank box needs none.
+            # Django would render an extra hidden input for a callable default, which a blank default does not need.
             defaults |= {"initial": None, "show_hidden_initial": False}
         return super().formfield(**{**defaults, **kwargs})
 
 
 class _IsoDayField(models.CharField):
-    """A day as ISO text, the type of `__start` and `__end`; takes dates, gives dates."""
+    """The output field of `__start` and `__end`, which converts between a date and its ISO text."""
 
     def get_prep_value(self, value: Any) -> Any:
         value = value.isoformat() if isinstance(value, date) else value
@@ -227,12 +241,15 @@ Sql = tuple[str, tuple[str | int, ...]]
 
 
 class _Segment(models.Transform):
-    """One segment of the column text, cut out by functions that both engines hold immutable (indexes, constraints)."""
+    """A transform that extracts one slash-separated segment of a partial date column.
+
+    It uses only SQL functions that both databases treat as immutable, so it works in indexes and constraints.
+    """
 
     number: int
 
     def as_sql(self, compiler: SQLCompiler, connection: BaseDatabaseWrapper, *args: Any, **extra: Any) -> Sql:
-        """SQLite knows no split_part: drop the segments before, then cut at the next slash."""
+        # SQLite has no SPLIT_PART: drop the preceding segments, then cut at the next slash.
         sql, params = compiler.compile(self.lhs)
         for _ in range(1, self.number):
             sql, params = f"SUBSTR({sql}, INSTR({sql}, '/') + 1)", (*params, *params)
@@ -259,7 +276,7 @@ class EndTransform(_Segment):
 
 @PartialDateField.register_lookup
 class PrecisionTransform(_Segment):
-    """The precision, without the basis that may follow it (`open-month` is `open`)."""
+    """The `__precision` transform of a partial date column. It drops any suffix, so `open-month` becomes `open`."""
 
     lookup_name = "precision"
     number = 3

@@ -1,4 +1,4 @@
-"""Locks that end with their process, although a child that it forked lives on."""
+"""Keeps forked children from inheriting file descriptors, so that a lock ends with the process that took it."""
 
 import os
 from collections.abc import Iterator
@@ -9,7 +9,7 @@ _held: set[int] = set()
 
 @contextmanager
 def not_inherited(descriptor: int) -> Iterator[None]:
-    """A child that is forked in the block does not share the open file or socket, nor its lock."""
+    """Keep a child that is forked inside the block from sharing this open file or socket, and its lock."""
     _held.add(descriptor)
     try:
         yield
@@ -19,7 +19,8 @@ def not_inherited(descriptor: int) -> Iterator[None]:
 
 def _let_go() -> None:
     while _held:
-        with open(os.devnull) as nothing:  # not closed: the child's copy of its owner may still do that
+        # replace, not close: the child's copy of the owning object may close it later
+        with open(os.devnull) as nothing:
             os.dup2(nothing.fileno(), _held.pop(), inheritable=False)
 
 

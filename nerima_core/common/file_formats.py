@@ -1,4 +1,4 @@
-"""Names the formats that an office has at hand, so that a refusal can say what a file is."""
+"""Identifies common office file formats, so that an error message can say what a rejected file is."""
 
 import re
 import zipfile

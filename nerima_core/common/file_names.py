@@ -1,4 +1,4 @@
-"""Names of files that users save."""
+"""Sanitizes the names of files that users download."""
 
 import unicodedata
 
@@ -7,6 +7,6 @@ _WIDE_SLASHES = str.maketrans("/\\", "／＼")
 
 
 def safe_name(name: str) -> str:
-    """Return `name` with its slashes in full width, so that it is no path, and without invisible characters."""
+    """Return the file name without invisible characters, and with full-width slashes so that it cannot be a path."""
     visible = "".join(char for char in name if unicodedata.category(char) not in _INVISIBLE)
     return visible.translate(_WIDE_SLASHES).strip()

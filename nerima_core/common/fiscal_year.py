@@ -1,4 +1,4 @@
-"""年度: the fiscal year, April 1 to March 31, named by the calendar year in which it begins."""
+"""The Japanese fiscal year (年度): April 1 to March 31, numbered by the calendar year in which it begins."""
 
 from datetime import date
 
@@ -6,39 +6,43 @@ from nerima_core.common.wareki.eras import era_of_fiscal_year, fiscal_year_days,
 
 
 def of(day: date) -> int:
-    """The fiscal year of a day: 2021 for 2022-03-31."""
+    """Return the fiscal year that contains `day`: 2021 for 2022-03-31."""
     return day.year if day.month >= 4 else day.year - 1
 
 
 def of_span(first: date, last: date | None) -> int:
-    """The fiscal year of what happened between two days (`last`: None where no end is known).
+    """Return the fiscal year of an event that happened between `first` and `last` (None if the end is unknown).
 
-    What is known only as a calendar year, 令和3年, is of the 年度 of that name, in which most of its days lie.
+    This is normally the fiscal year of `first`. An event known only by its calendar year, such as 令和3年, belongs to
+    the fiscal year of the same name, which contains most of its days.
     """
     is_year = last is not None and first.month < 4 and (last.year, last.month, last.day) == (first.year, 12, 31)
     return first.year if is_year else of(first)
 
 
 def first_day(year: int) -> date:
-    """April 1 of the fiscal year."""
+    """Return April 1, the first day of the fiscal year."""
     return fiscal_year_days(year)[0]
 
 
 def last_day(year: int) -> date:
-    """March 31 on which the fiscal year ends: 2022-03-31 for 2021."""
+    """Return March 31, the last day of the fiscal year: 2022-03-31 for 2021."""
     return fiscal_year_days(year)[1]
 
 
 def kept_until(finished: date, years: int) -> int:
-    """保存年限: the fiscal year on whose April 1 it is over. The years count from the April 1 after `finished`."""
+    """Return the fiscal year by whose April 1 a retention period (保存年限) of `years` has expired.
+
+    The period starts on the April 1 after `finished`.
+    """
     return of(finished) + 1 + years
 
 
 def label(year: int) -> str:
-    """令和3年度 for 2021, 令和元年度 for 2019.
+    """Return the Japanese name of a fiscal year: 令和3年度 for 2021, 令和元年度 for 2019.
 
-    Named by the era of the year's December 31, so that a year in which the era changes has the new name, but 昭和63年度
-    does not turn into a 平成0年度. ValueError before 1873.
+    The era is that of December 31, so a year in which the era changes gets the new name, but 昭和63年度 does not become
+    平成0年度. Raises ValueError for a year before 1873.
     """
     era = era_of_fiscal_year(year)
     return f"{era.name}{year_text(era.year_of(year))}年度"

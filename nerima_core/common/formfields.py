@@ -1,4 +1,4 @@
-"""入力らんの種類 that several applications share."""
+"""Form fields that several apps share."""
 
 import re
 import unicodedata
@@ -14,10 +14,15 @@ from nerima_core.common.wareki import Precision, format_date
 
 
 class RowsChosenField(forms.ModelMultipleChoiceField):
-    """いくつかの行の選択: as Django's, but a key that no column can hold is no choice, instead of an error."""
+    """A ModelMultipleChoiceField that rejects a malformed or out-of-range primary key instead of failing
+    in the query.
+    """
 
     def clean(self, value: Any) -> Any:
-        """ValidationError (invalid_pk_value) for what is no key."""
+        """Return the chosen rows.
+
+        Raises ValidationError (`invalid_pk_value`) for a value that cannot be a primary key.
+        """
         for one in value if isinstance(value, list | tuple) else ():
             if isinstance(one, str) and parse_pk(one) is None:
                 raise ValidationError(self.error_messages["invalid_pk_value"], "invalid_pk_value", {"pk": one[:20]})
@@ -25,12 +30,15 @@ class RowsChosenField(forms.ModelMultipleChoiceField):
 
 
 class WholeDateField(PartialDateFormField):
-    """日付の入力らん: the same spellings as a partial date, but down to the day; cleans to a date or None."""
+    """A date input that accepts the spellings of a partial date but requires a specific day.
+
+    Cleans to a date or None.
+    """
 
     default_error_messages = {"not_whole": "年月日まで入力してください（例：令和4年1月24日）。"}
 
     def clean(self, value: Any) -> Any:
-        """The day that was typed; None for an empty box that may stay empty."""
+        """Return the entered date, or None if an optional field is empty."""
         partial = super().clean(value)
         if partial.is_blank:
             return None
@@ -39,7 +47,7 @@ class WholeDateField(PartialDateFormField):
         return partial.start
 
     def prepare_value(self, value: Any) -> Any:
-        """A date is shown in 和暦."""
+        """Format a date in the Japanese era calendar (和暦) for display in the input."""
         return format_date(value, "long") if isinstance(value, date) else super().prepare_value(value)
 
 
@@ -48,12 +56,12 @@ _CLOCK = re.compile(
 )
 
 
-# No office meets earlier: who types 「2時半」 means the afternoon.
+# No office holds meetings before this hour, so a user who enters 「2時半」 means the afternoon.
 _FIRST_HOUR = 7
 
 
 def asked_back(half: str | None, at: time) -> str:
-    """What to say to a time before seven that was typed without 午前 or 午後 (`half`); empty where it is plain."""
+    """Return an error message for a time before 7:00 that was entered without a.m. or p.m. (`half`); otherwise ""."""
     if half or at.hour >= _FIRST_HOUR:
         return ""
     later = f"午後{at.hour}時{f'{at.minute}分' if at.minute else ''}"
@@ -61,17 +69,20 @@ def asked_back(half: str | None, at: time) -> str:
 
 
 def written_half(at: time) -> str:
-    """午前 before a time that would be asked back without it."""
+    """Return the prefix 午前 (a.m.) for a time before 7:00, which would be ambiguous without it; otherwise ""."""
     return "午前" if at.hour < _FIRST_HOUR else ""
 
 
 class ClockField(forms.CharField):
-    """時刻の入力らん: 「10:15」, 「１０時１５分」, 「午後3時」, 「午後3時半」; cleans to a time or None."""
+    """A time input that accepts 「10:15」, 「１０時１５分」, 「午後3時」 and 「午後3時半」.
+
+    Cleans to a time or None.
+    """
 
     default_error_messages = {"invalid": "時刻として読めません。「10:15」「午後3時」のように入力してください。"}
 
     def clean(self, value: Any) -> Any:
-        """The time that was typed; None for an empty box that may stay empty."""
+        """Return the entered time, or None if an optional field is empty."""
         text = super().clean(value)
         if not text:
             return None
@@ -88,7 +99,7 @@ class ClockField(forms.CharField):
         return at
 
     def prepare_value(self, value: Any) -> Any:
-        """A time is shown as 10:15."""
+        """Format a time for the input as 10:15, prefixed with 午前 (a.m.) if it is before 7:00."""
         return (
             f"{written_half(value)}{value.hour}:{value.minute:02}"
             if isinstance(value, time)

@@ -1,7 +1,7 @@
-"""画面の入力らん: how every form of the staff pages is drawn and what its messages say.
+"""The rendering, Japanese error messages and input checks that all forms on the staff pages share.
 
-Django finds `JapaneseRenderer` by the setting FORM_RENDERER, so that Django's own forms (sign-in, change of password)
-get the same look; the messages with the field's own name need `ProjectForm` or `ProjectModelForm`.
+FORM_RENDERER points to `JapaneseRenderer`, so Django's own forms (sign-in, password change) get the same look. Error
+messages that name the field require `ProjectForm` or `ProjectModelForm`.
 """
 
 import re
@@ -29,7 +29,7 @@ from nerima_core.common.markup import first_tag
 from nerima_core.common.text import control_fault, strip_invisible
 from nerima_core.common.values.dates import DateDirection
 
-# Inputs that the browser draws itself; all others get the frame of the class "in".
+# Widgets that do not get the CSS class "in", which draws the border of all other inputs.
 _UNFRAMED = (
     forms.CheckboxInput,
     forms.CheckboxSelectMultiple,
@@ -46,21 +46,24 @@ _CHOSEN = (forms.ChoiceField, forms.ModelChoiceField)
 
 
 class WardBoundField(BoundField):
-    """入力らん: a field of a bound or empty form with what the ward's template asks for."""
+    """A BoundField with the extra properties and attributes that the project's field template needs."""
 
     @property
     def focus_id(self) -> str:
-        """The id of the first input, where a link of the error summary leads."""
+        """The HTML id of the field's first input, which the error summary links to."""
         return f"{self.auto_id}_0" if self.use_fieldset else self.id_for_label
 
     @property
     def echo_id(self) -> str:
-        """The id of the place that says what was understood; empty when the field has none."""
+        """The HTML id of the element that shows how an entered date was interpreted, or "" if the field has none."""
         return f"{self.auto_id}_echo" if "data-date-echo" in self.field.widget.attrs else ""
 
     @property
     def echo(self) -> dict[str, str]:
-        """What was added to or left off a date that was sent, for a page without JavaScript."""
+        """The context that explains a submitted date if a year was added or part of it was ignored; otherwise `{}`.
+
+        It is rendered on the server for browsers without JavaScript.
+        """
         if not (isinstance(self.field, PartialDateFormField) and self.form.is_bound and isinstance(self.data, str)):
             return {}
         echo = self.field.echo(self.data)
@@ -68,23 +71,25 @@ class WardBoundField(BoundField):
 
     @property
     def is_single_box(self) -> bool:
-        """A lone tick box: its label stands behind it, not above."""
+        """Whether the widget is a single checkbox, whose label goes after it instead of above it."""
         return isinstance(self.field.widget, forms.CheckboxInput)
 
     @property
     def need(self) -> str:
-        """「必須」 when the field is needed, now or (`needed` of the form) before the paper can be submitted."""
+        """The label "required" (必須) if the field is required now or listed in the form's `needed`; otherwise ""."""
         is_needed = self.is_missing or self.field.required or self.name in getattr(self.form, "needed", ())
         return "必須" if is_needed else ""
 
     @property
     def is_missing(self) -> bool:
-        """Whether the form was refused for its being empty, because other answers call for it."""
+        """Whether the field was submitted empty and has an error, as when other answers make it required."""
         return self.form.is_bound and not self.data and bool(self.errors)
 
     @property
     def optional_note(self) -> str:
-        """What stands behind the label of a field that may stay empty: 「任意」 or the form's own words."""
+        """The note after the label of an optional field: its entry in the form's `optional_notes`, else "optional"
+        (任意).
+        """
         return getattr(self.form, "optional_notes", {}).get(self.name, "任意")
 
     def as_widget(
@@ -93,9 +98,12 @@ class WardBoundField(BoundField):
         return super().as_widget(widget, attrs, only_initial) + explicit_answers.marker(self)
 
     def build_widget_attrs(self, attrs: dict[str, Any], widget: forms.Widget | None = None) -> dict[str, Any]:
-        """Django's attributes, the frame, and a reference to the echo so that it is read out with the field."""
+        """Add the project's CSS class, autocomplete setting and ARIA descriptions to the widget's attributes.
+
+        The date echo is referenced so that screen readers read it with the field.
+        """
         widget = widget or self.field.widget
-        widget.attrs.pop("maxlength", None)  # the browser would cut what is pasted, and say nothing
+        widget.attrs.pop("maxlength", None)  # the browser would silently truncate pasted text
         attrs = super().build_widget_attrs(attrs, widget)
         if not widget.is_hidden and not isinstance(widget, _UNFRAMED):
             attrs["class"] = f"in {widget.attrs.get('class', '')}".strip()
@@ -111,19 +119,20 @@ class WardBoundField(BoundField):
 
     @property
     def describes_inputs(self) -> bool:
-        """Whether a group's help and error are tied to its inputs, since Orca does not read a fieldset's description.
+        """Whether a field group's help and errors are attached to each input with `aria-describedby`.
 
-        Tab stops at every tick box, so those repeat the description only when the group was refused.
+        The Orca screen reader does not read a fieldset's description. Tab stops at every checkbox, so checkboxes repeat
+        the description only if the group has errors.
         """
         is_radio_group = getattr(self.field.widget, "input_type", "") == "radio"
         return bool(self.use_fieldset and (is_radio_group or self.errors))
 
 
 class JapaneseRenderer(EngineMixin, BaseRenderer):
-    """The setting FORM_RENDERER: templates/django/forms first, then Django's own widgets.
+    """The project's FORM_RENDERER, which looks in templates/django/forms before Django's own widget templates.
 
-    It has an engine of its own, so that it does not depend on "django.forms" standing in INSTALLED_APPS, and it takes
-    folders and builtin tags from the project's first template engine.
+    It has its own template engine, so "django.forms" need not be in INSTALLED_APPS. It takes its directories and
+    builtin tags from the project's first template engine.
     """
 
     backend = DjangoTemplates
@@ -145,11 +154,11 @@ class JapaneseRenderer(EngineMixin, BaseRenderer):
 
 
 class WardFormMixin:
-    """Messages in the ward's words, and nothing that the browser would refuse or fill in by itself.
+    """A form mixin that adds Japanese error messages and input checks, and turns off browser validation and autofill.
 
-    A form may say:
-    - `needed`: names of fields that a draft may leave empty but the submitted paper needs (shown as 必須);
-    - `optional_notes`: {name: words} in place of 「任意」, for example 「変更のときだけ」.
+    A form may set:
+    - `needed`: names of fields that a draft may leave empty but a submission requires (shown as 必須);
+    - `optional_notes`: {name: text} to show instead of "optional" (任意), for example 「変更のときだけ」.
     """
 
     use_required_attribute = False  # the server's Japanese message is shown, not the browser's
@@ -162,7 +171,10 @@ class WardFormMixin:
         super().__init__(*args, **kwargs)
 
     def full_clean(self) -> None:
-        """Give each field its messages, also those that a form's `__init__` has added, and check them."""
+        """Install the project's error messages and input checks on every field, then validate the form.
+
+        Doing this here also covers fields that a form's `__init__` adds.
+        """
         for name, field in self.fields.items():
             _speak_japanese(field, str(field.label or name))
             _take_texts_only(field, str(field.label or name))
@@ -173,7 +185,7 @@ class WardFormMixin:
         self._refuse_markup()
 
     def _refuse_markup(self) -> None:
-        """A page or a mail pasted as its source is named at its field, and stays in it to be mended."""
+        """Add an error to each field that contains an HTML tag, as when the source of a page or an email was pasted."""
         given = getattr(self, "cleaned_data", {})
         for name, field in self.fields.items():
             if not isinstance(field.widget, forms.PasswordInput) and (tag := first_tag(given.get(name))):
@@ -181,17 +193,18 @@ class WardFormMixin:
 
 
 class ProjectForm(WardFormMixin, forms.Form):
-    """A form that is not drawn from a model."""
+    """The base class of the project's plain forms."""
 
 
 class ProjectModelForm(WardFormMixin, forms.ModelForm):
-    """A form drawn from a model."""
+    """The base class of the project's model forms."""
 
 
 def take_texts_as_seen(form: forms.BaseForm) -> None:
-    """Before validation. A text that looks like the stored one is the stored one, so leaving it alone changes nothing.
+    """Strip invisible characters from the form's submitted texts. Call this before validation.
 
-    In a field of one line, a line break is a blank.
+    A text that then looks the same as the initial value is replaced by that value, so an untouched field is not a
+    change. In a single-line field, line breaks become spaces.
     """
     texts = {}
     for name, field in form.fields.items():
@@ -213,18 +226,21 @@ def take_texts_as_seen(form: forms.BaseForm) -> None:
 
 
 def grouping_stop_fault(text: str, label: str) -> str:
-    """Return the message for a whole number that is typed like 「2.000」; empty for any other text."""
+    """Return an error message if a number uses a period as a thousands separator, as in 「2.000」; otherwise ""."""
     return _STOP_IN_NUMBER.format(label=label) if _GROUPING_STOP.search(unicodedata.normalize("NFKC", text)) else ""
 
 
 def refuse_grouping_stops(form: forms.BaseForm) -> None:
-    """Before validation. Django reads 「2.000」 as 2, while whoever typed it may have meant 2000."""
+    """Make the form's integer fields reject a period used as a thousands separator. Call this before validation.
+
+    Django reads 「2.000」 as 2, while the user may have meant 2000.
+    """
     for name, field in form.fields.items():
         if not isinstance(field, forms.IntegerField) or isinstance(field, forms.FloatField | forms.DecimalField):
             continue
         sent = form.data.get(form.add_prefix(name))
         if isinstance(sent, str) and (fault := grouping_stop_fault(sent, str(field.label or name))):
-            field.error_messages["invalid"] = fault  # of 「1.450」, which never reaches a validator
+            field.error_messages["invalid"] = fault  # for 「1.450」, which fails before validators run
             field.validators = [partial(_refuse, fault)]
 
 
@@ -233,16 +249,19 @@ def _refuse(message: str, value: object) -> None:
 
 
 def _is_plain_text(widget: forms.Widget) -> bool:
-    """Whether the browser would offer what other people typed; passwords and addresses are the browser's business."""
+    """Return whether the widget is a text input or textarea, other than a password or email input.
+
+    Autocomplete is turned off for these, because the browser would suggest what other people entered.
+    """
     return isinstance(widget, forms.TextInput | forms.Textarea) and not isinstance(
         widget, forms.PasswordInput | forms.EmailInput
     )
 
 
 def _speak_japanese(field: forms.Field, label: str) -> None:
-    """Replace Django's general messages of one field by messages with its name.
+    """Replace the field's default Django error messages with Japanese ones that name the field.
 
-    A message that the field's author wrote (other than Django's default) stays.
+    Custom messages are kept.
     """
     defaults = _default_messages(field)
     for code, words in _ward_messages(field, label).items():
@@ -251,19 +270,19 @@ def _speak_japanese(field: forms.Field, label: str) -> None:
 
 
 class NoControlCharacters:
-    """使えない文字: refuses control characters, as an import does (`common.text.control_fault`)."""
+    """A validator that rejects control characters, by the same rule as imports (`common.text.control_fault`)."""
 
     def __init__(self, label: str) -> None:
         self.label = label
 
     def __call__(self, value: Any) -> None:
-        """ValidationError with the name of the field."""
+        """Raise a ValidationError that names the field if the value contains control characters."""
         if isinstance(value, str) and (fault := control_fault(value)):
             raise ValidationError(f"{self.label}に{fault}", code="control_characters")
 
 
 def _take_texts_only(field: forms.Field, label: str) -> None:
-    """Once for each text box; Django's own validator, which knows NUL only, makes way."""
+    """Give a CharField the NoControlCharacters validator, once, in place of Django's check for NUL only."""
     if isinstance(field, forms.CharField) and not any(isinstance(one, NoControlCharacters) for one in field.validators):
         others = [one for one in field.validators if not isinstance(one, ProhibitNullCharactersValidator)]
         field.validators = [*others, NoControlCharacters(label)]
@@ -286,10 +305,10 @@ def _ward_messages(field: forms.Field, label: str) -> dict[str, str]:
         required = f"「{label}」にチェックを入れてください。"
     else:
         required = f"{label}を入力してください。"
-    template_label = label.replace("%", "%%")  # for the messages into which Django puts values
+    template_label = label.replace("%", "%%")  # for messages that Django formats with %
     messages = {
         "required": required,
-        # %(limit_value)d and %(show_value)d come from the validators of length.
+        # The length validators supply %(limit_value)d and %(show_value)d.
         "max_length": f"{template_label}は%(limit_value)d文字以内で入力してください（現在%(show_value)d文字です）。",
         "min_length": f"{template_label}は%(limit_value)d文字以上で入力してください（現在%(show_value)d文字です）。",
     }

@@ -1,7 +1,4 @@
-"""Settings store the first day after their period (`valid_to`), while people name its last day.
-
-Pages ask for the last day and show it.
-"""
+"""Converts between a setting's exclusive end date (`valid_to`) and the inclusive last day that users see and enter."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -38,7 +35,7 @@ def last_day_text(valid_to: date | None) -> str:
 
 
 def short_last_day(valid_to: date | None) -> str:
-    """Return the last day as a list writes it: R4.3.31."""
+    """Return the day before `valid_to` in the short format for lists (R4.3.31), or "" for None."""
     return format_date(valid_to - _DAY, "short") if valid_to else ""
 
 
@@ -49,7 +46,10 @@ class _LastDayBoundField(WardBoundField):
 
 
 class LastDayField(WholeDateField):
-    """Stands in a form as `valid_to`, so that the model's own validation applies, and on the page as `last_day`."""
+    """A date input for a period's inclusive last day, which cleans to the exclusive `valid_to`.
+
+    The form knows it as `valid_to`, so that model validation applies. Its HTML name is `last_day`.
+    """
 
     bound_field_class = _LastDayBoundField
 
@@ -62,7 +62,7 @@ class LastDayField(WholeDateField):
 
 
 class LastDayForm(forms.BaseForm):
-    """A mixin for a form that may have the field `valid_to`."""
+    """A form mixin that can replace the exclusive `valid_to` field with an input for the period's last day."""
 
     def ask_last_day(self, model: type[Model]) -> None:
         if stored := self.fields.get(STORED):
@@ -74,7 +74,7 @@ class LastDayForm(forms.BaseForm):
             )
 
     def clean(self) -> dict[str, Any] | None:
-        """The models' own messages speak of the day after."""
+        """Reject a last day before the first day, because the model's own error message refers to the exclusive end."""
         first_day = self.cleaned_data.get("valid_from", self.initial.get("valid_from"))
         day_after = self.cleaned_data.get(STORED)
         if isinstance(first_day, date) and day_after and day_after <= first_day:

@@ -1,4 +1,4 @@
-"""The limit of every typed or imported text that has none of its own (docs/limits.md)."""
+"""The default length limit for entered or imported text that has no limit of its own (docs/limits.md)."""
 
 from typing import Any
 
@@ -8,14 +8,14 @@ from django.db import models
 
 from nerima_core.common.text import strip_invisible
 
-MAX_TEXT = 10_000  # characters; the time of a print grows faster than its text
+MAX_TEXT = 10_000  # characters; printing time grows faster than the length of the text
 
 
 class DefaultLimit(MaxLengthValidator):
-    """At most MAX_TEXT characters. A longer text that is `stored` already may stay as it is."""
+    """A validator that allows at most MAX_TEXT characters, unless the text equals the one already `stored`."""
 
     def __init__(self, label: str, stored: Any) -> None:
-        label = label.replace("%", "%%")  # Django puts values into the message
+        label = label.replace("%", "%%")  # Django formats the message with %
         super().__init__(MAX_TEXT, f"{label}は{MAX_TEXT}文字以内で入力してください（現在%(show_value)d文字です）。")
         self.stored = _normalized(stored) if isinstance(stored, str) else None
 
@@ -25,7 +25,7 @@ class DefaultLimit(MaxLengthValidator):
 
 
 def limit_texts(form: Any) -> None:
-    """Give each text field of `form` without a limit the default one."""
+    """Add the default length limit to each text field of `form` that has no limit."""
     for name, field in form.fields.items():
         if isinstance(field, forms.CharField) and not has_limit(field):
             stored = form.get_initial_for_field(field, name)
@@ -33,12 +33,12 @@ def limit_texts(form: Any) -> None:
 
 
 def has_limit(field: forms.Field) -> bool:
-    """Whether `field` refuses a text for its length."""
+    """Return whether the field has a maximum length validator."""
     return any(isinstance(validator, MaxLengthValidator) for validator in field.validators)
 
 
 def holds_overlong_text(row: models.Model) -> bool:
-    """Whether `row` was stored with a text that would be refused today."""
+    """Return whether any text attribute of the row is longer than MAX_TEXT."""
     return any(isinstance(value, str) and len(value) > MAX_TEXT for value in vars(row).values())
 
 

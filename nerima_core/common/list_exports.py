@@ -1,7 +1,7 @@
-"""一覧の書き出し: exactly what a list shows, all its pages, as a file.
+"""Exports a list (一覧の書き出し) as a file with exactly what the list shows, across all its pages.
 
-`web.lists.ListView` does it for every list; another page calls `answer` where `asked`, and shows `menu`. Where the rows
-belong to a register that can be imported, `exchange` offers all its items too (`offer_all_items`).
+`web.lists.ListView` does this for every list. Any other page shows `menu`, and calls `answer` if `asked` returns a
+format. For a register that can be imported, `exchange` also adds an export of all its fields (`offer_all_items`).
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -18,15 +18,15 @@ from nerima_core.common.tables.datatypes import Replacement, TableError, Written
 from nerima_core.common.tables.writer import csv_bytes, xlsx_bytes
 from nerima_core.common.views import download, query_string_with, requested_date
 
-# `?export=` and the words of the menu.
+# The values of `?export=`, with their labels in the menu.
 FORMATS = {
     "csv-cp932": "CSV（CP932・従来のExcel向け）",
     "csv-utf8": "CSV（UTF-8）",
     "xlsx": "Excel（.xlsx）",
 }
-# What the page of replaced characters leads to: the file all the same, and the list of what was replaced.
+# The two downloads on the page that warns of replaced characters: the file anyway, and the list of replacements.
 ALL_THE_SAME, REPORT = "csv-cp932-replaced", "csv-cp932-report"
-# `?items=all`: not the columns of the list, but every item of the register.
+# `?items=all` exports every field of the register instead of the list's columns.
 ALL_ITEMS = "all"
 _CSV = "text/csv; charset={}"
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -35,20 +35,23 @@ _SHOWN = 200
 
 @dataclass(frozen=True)
 class Column:
-    """列: the heading as on the page, and the text of a row's cell.
+    """A column of an exported list: its heading on the page, and a function that returns a row's cell text.
 
-    The main one, which says what a row is, cannot be left out of the list; it is the first where none says so.
+    The main column identifies a row and cannot be hidden. If no column has `is_main`, it is the first.
     """
 
     label: str
     value: Callable[[Any], str]
     is_main: bool = False
-    export_label: str = ""  # the file's heading, where the page's has changed since its release
+    export_label: str = ""  # the heading in files, if the page's heading has changed since it was released
 
 
 @dataclass(frozen=True)
 class Export:
-    """書き出すもの: `title`, `part` and `day` name the file. `conditions` gives label and words of each."""
+    """A table to export. `title`, `part` and `day` make up the file name.
+
+    `conditions` returns `(label, text)` for each filter that was applied.
+    """
 
     title: str
     columns: list[str]
@@ -59,7 +62,7 @@ class Export:
     conditions: Callable[[], Sequence[tuple[str, str]]] = tuple
 
     def file_name(self, suffix: str, note: str = "") -> str:
-        """業務登録_20220331.csv, 業務登録_すべての項目_20220331.csv"""
+        """Return the download's file name, such as 業務登録_20220331.csv or 業務登録_すべての項目_20220331.csv."""
         return "_".join(filter(None, [self.title, self.part, note, f"{self.day:%Y%m%d}"])) + f".{suffix}"
 
 
@@ -68,15 +71,15 @@ _WHOLE: dict[str, Whole] = {}
 
 
 def offer_all_items(list_url: str, whole: Whole) -> None:
-    """すべての項目: from a list's rows to the columns and cells of its register, offered on the list of that URL name.
+    """Register an export of all of a register's fields (すべての項目) for the list with the URL name `list_url`.
 
-    Called while the applications start.
+    `whole` turns the list's QuerySet into headings and rows of cells. Call this at start-up.
     """
     _WHOLE[list_url] = whole
 
 
 def of(title: str, columns: Sequence[Column], rows: Iterable[Any], day: date) -> Export:
-    """The list `title` on `day` by its columns; `rows` are asked one by one."""
+    """Build the Export of a list from its columns and rows. The rows are read lazily."""
     texts = ([column.value(row) for column in columns] for row in rows)
     return Export(title, [column.export_label or column.label for column in columns], texts, day, main=_main(columns))
 
@@ -86,21 +89,22 @@ def _main(columns: Sequence[Column]) -> int:
 
 
 def asked(request: HttpRequest) -> str:
-    """Which format the address asks for; "" for the page itself, also when it asks for none of ours.
+    """Return the export format that `?export=` requests, or "" if it is missing or unknown.
 
-    Nor is there a file where the 基準日 is no day: the page says so, and nobody takes today's rows for those of a day.
+    Also return "" if the as-of date (基準日) is invalid, so that the page shows the error and nobody mistakes today's
+    rows for those of another date.
     """
     wanted = request.GET.get("export", "")
     return wanted if wanted in {*FORMATS, ALL_THE_SAME, REPORT} and not requested_date(request).error else ""
 
 
 def asks_json(request: HttpRequest) -> bool:
-    """Whether a program asks for the rows."""
+    """Return whether the request asks for the rows as JSON (`?format=json`)."""
     return request.GET.get("format") == "json"
 
 
 def json_refusal(errors: Sequence[str]) -> HttpResponse:
-    """In place of rows that a program would take for those that it asked for."""
+    """Return a 400 JSON response with `errors`, so that a client does not mistake other rows for those it requested."""
     return _json({"errors": errors}, status=400)
 
 
@@ -110,14 +114,14 @@ def _json(content: dict[str, Any], status: int = 200) -> HttpResponse:
 
 
 def offer(request: HttpRequest, columns: Sequence[Column]) -> dict[str, Any]:
-    """For the frame of a list: the columns to choose from, and the files to take it away as."""
+    """Return the template context for a list's column chooser and export menu."""
     titles = [column.label for column in columns]
     labels = [column.export_label or column.label for column in columns]
     return {"columns": column_selection.choice(request, labels, _main(columns), titles), "exports": menu(request)}
 
 
 def menu(request: HttpRequest) -> list[dict[str, Any]]:
-    """The groups of the button 「書き出す」, each {"label", "links"}; the addresses keep every filter."""
+    """Return the groups of the export menu (書き出す), each as `{"label", "links"}`. The links keep all filters."""
     groups: list[tuple[str, dict[str, str]]] = [("一覧の項目", {})]
     if _whole(request):
         groups.append(("すべての項目（取込み用の形式）", {"items": ALL_ITEMS}))
@@ -131,9 +135,10 @@ def menu(request: HttpRequest) -> list[dict[str, Any]]:
 
 
 def answer(request: HttpRequest, export: Export, rows: QuerySet) -> HttpResponse:
-    """The file that `asked` names: `export` as the page shows it, or all items of its `rows` where these are asked for.
+    """Return the export in the requested format: the columns shown, or all fields of `rows` for `?items=all`.
 
-    For CP932 first a page (200) when characters would be lost, for Excel a page (422) when a text is too long for it.
+    If CP932 would lose characters, return a warning page (200) first. If a text is too long for Excel, return an error
+    page (422).
     """
     wanted, whole = asked(request), _whole(request)
     if whole is not None and request.GET.get("items") == ALL_ITEMS:
@@ -182,7 +187,7 @@ def _csv(content: bytes, name: str, charset: str) -> HttpResponse:
 
 
 def _report(replaced: Iterable[Replacement]) -> bytes:
-    """置換文字の一覧, in UTF-8: CP932 could not show what it is about."""
+    """Return a CSV that lists the replaced characters (置換文字の一覧). It is UTF-8, because CP932 cannot show them."""
     rows = [[str(each.row), each.column, each.character, each.code_point, each.becomes] for each in replaced]
     return csv_bytes(["行", "列", "文字", "文字コード", "書き出す文字"], rows, "utf-8-sig").content  # released
 

@@ -1,4 +1,4 @@
-"""A lock between all processes of an installation that needs no transaction and writes nothing."""
+"""Locks across all processes of an installation, which need no transaction and write nothing."""
 
 import fcntl
 import os
@@ -14,7 +14,10 @@ from nerima_core.common.file_descriptors import not_inherited
 
 @contextmanager
 def advisory_lock(database: BaseDatabaseWrapper, number: int) -> Iterator[None]:
-    """On PostgreSQL, whose hosts share no disk. The lock ends with the block or with the connection."""
+    """Hold the PostgreSQL advisory lock `number` until the block ends or the connection closes.
+
+    Unlike a file lock, this works across hosts that share no disk.
+    """
     with database.cursor() as cursor:
         cursor.execute("SELECT pg_advisory_lock(%s)", [number])
     try:
@@ -26,7 +29,10 @@ def advisory_lock(database: BaseDatabaseWrapper, number: int) -> Iterator[None]:
 
 @contextmanager
 def file_lock(path: Path, flags: int = 0) -> Iterator[None]:
-    """On SQLite, which has one host. The lock ends with the block or with the process."""
+    """Hold an exclusive lock on `path` until the block ends or the process exits.
+
+    Use this with SQLite, which runs on a single host.
+    """
     descriptor = os.open(path, os.O_RDONLY | flags, 0o600)
     try:
         with not_inherited(descriptor):

@@ -1,4 +1,4 @@
-"""The base of the project's middleware."""
+"""The base class of the project's middleware."""
 
 from collections.abc import Callable
 
@@ -6,7 +6,10 @@ from django.http import HttpRequest, HttpResponse
 
 
 class Middleware:
-    """Passes the request on. Django's MiddlewareMixin would also claim to be asynchronous."""
+    """A synchronous middleware base class that passes the request on.
+
+    Django's MiddlewareMixin would also claim async.
+    """
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response

@@ -1,4 +1,4 @@
-"""マイグレーション: many operations at one go."""
+"""Migration operations that run many operations as one, for speed."""
 
 from typing import Any
 
@@ -8,7 +8,7 @@ from django.db.migrations.state import ProjectState
 
 
 class _Together(Operation):
-    """Operations that change the state with one drawing of the models for all."""
+    """A group of migration operations that update the project state with the models rendered only once."""
 
     serialization_expand_args = ["operations"]
 
@@ -19,16 +19,16 @@ class _Together(Operation):
         return self.__class__.__qualname__, [], {"operations": self.operations}
 
     def state_forwards(self, app_label: str, state: ProjectState) -> None:
-        vars(state).pop("apps", None)  # drawn again when an operation needs them
+        vars(state).pop("apps", None)  # Django renders them again on demand
         for operation in self.operations:
             operation.state_forwards(app_label, state)
 
 
 class CreateModels(_Together):
-    """The first tables of an app.
+    """A migration operation that creates an app's initial tables, rendering the models only once.
 
-    Django draws every model anew that a new one is tied to, which here is nearly all of them: made one by one, the
-    tables of the project take minutes. Here the models are drawn once for all.
+    Django re-renders every model related to a new one, which here is nearly all of them. Creating the tables one by one
+    would take minutes.
     """
 
     def database_forwards(
@@ -56,17 +56,18 @@ class CreateModels(_Together):
 
 
 class Relabel(_Together):
-    """Changes of labels, help texts, choices' words and constraints' messages, none of which the database knows.
+    """A migration operation that groups changes which do not affect the database.
 
-    One by one, each would render all related models again: hundreds of them make an upgrade minutes longer.
-    tests/common/test_migrating.py checks that nothing else is among them.
+    These are changes to labels, help texts, choice labels and constraint messages. Separately, each would re-render all
+    related models, and hundreds of them add minutes to an upgrade. tests/common/test_migrating.py checks that the group
+    contains nothing else.
     """
 
     def database_forwards(self, *args: Any) -> None:
-        """Nothing."""
+        """Do nothing, because labels are not stored in the database."""
 
     def database_backwards(self, *args: Any) -> None:
-        """Nothing."""
+        """Do nothing, because labels are not stored in the database."""
 
     def describe(self) -> str:
         return f"Change {len(self.operations)} labels"

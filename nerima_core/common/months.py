@@ -1,4 +1,4 @@
-"""月の暦: the weeks of a month as a wall calendar has them, and a month in an address (`?month=2024-07`)."""
+"""Helpers for monthly calendars: a month's weeks, its Japanese name, and its form in URLs (`?month=2024-07`)."""
 
 import calendar
 from datetime import date, timedelta
@@ -6,11 +6,11 @@ from datetime import date, timedelta
 from nerima_core.common.wareki import FIRST_DAY, format_date
 
 _SUNDAY_FIRST = calendar.Calendar(calendar.SUNDAY)
-_LAST_MONTH = date(9999, 1, 1)  # weeks beyond the last year are none
+_LAST_MONTH = date(9999, 1, 1)  # later weeks could go beyond the largest date
 
 
 def read(text: str) -> date | None:
-    """The first day of 「2024-07」; None for anything else, and before the calendar begins."""
+    """Return the first day of a month given as "2024-07", or None if the text is invalid or out of range."""
     try:
         first = date.fromisoformat(f"{text}-01")
     except ValueError:
@@ -19,21 +19,21 @@ def read(text: str) -> date | None:
 
 
 def weeks(first: date) -> list[list[date]]:
-    """The weeks of the month that begins with `first`, from Sunday on, with the days around it."""
+    """Return the Sunday-first weeks of the month that starts on `first`, padded with days of the adjacent months."""
     return _SUNDAY_FIRST.monthdatescalendar(first.year, first.month)
 
 
 def words(first: date) -> str:
-    """「令和6年7月」."""
+    """Return the month's name in the Japanese era calendar, such as 「令和6年7月」."""
     text = format_date(first)
     return text[: text.index("月") + 1]
 
 
 def before(first: date) -> str:
-    """The month before, as an address has it."""
+    """Return the month before the one that starts on `first`, as "YYYY-MM"."""
     return f"{first - timedelta(days=1):%Y-%m}"
 
 
 def after(first: date) -> str:
-    """The month after it."""
+    """Return the month after the one that starts on `first`, as "YYYY-MM"."""
     return f"{first + timedelta(days=31):%Y-%m}"

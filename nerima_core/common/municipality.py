@@ -1,7 +1,7 @@
-"""自治体: its name and the words that follow from its type, for every layer (docs/development.md).
+"""The municipality's (自治体) details and the terms that depend on its type, for every layer (docs/development.md).
 
-Texts in the source are written for a 区 whose office is the 情報公開課; `localize` puts them into the words of this
-municipality, as gettext would into another language. `organization` stores the facts and registers how they are read.
+Texts in the source are written for a ward (区) whose privacy office is the 情報公開課. `localize` substitutes this
+municipality's terms, much as gettext translates. `organization` stores the details and registers their loader.
 """
 
 import re
@@ -19,7 +19,7 @@ KINDS = ("区", "市", "町", "村", "都", "道", "府", "県")
 OFFICE, IT_OFFICE = "情報公開課", "情報政策課"
 REVIEW_BOARD = "情報公開および個人情報保護審査会"
 NUMBER_FORMAT = "9999-99"
-MODEL_WARD = "練馬区"  # whose words those are; any other municipality begins with these
+MODEL_WARD = "練馬区"  # the defaults above are this ward's; any other municipality starts with NEUTRAL
 NEUTRAL = {
     "office": "個人情報保護担当課",
     "it_office": "情報システム担当課",
@@ -28,14 +28,14 @@ NEUTRAL = {
 }
 
 _HALLS = {"区": "区役所", "市": "市役所", "町": "町役場", "村": "村役場"}
-# 区 in 区分, 地区, 市区町村, 見本の区 or the placeholder {区} does not mean the municipality.
+# In 区分, 地区, 市区町村, 見本の区 and the placeholder {区}, 区 does not mean the municipality.
 _KIND = r"(?<![{市地学街別])(?<!見本の)区(?:役所|長|(?! ?[分別切画域間]))"
 _WORDS = re.compile(f"練馬区(?:役所|長)?|{OFFICE}|{IT_OFFICE}|{_KIND}")
 
 
 @dataclass(frozen=True)
 class Municipality:
-    """The facts as the administrator entered them; before that, a 区 without a name."""
+    """The municipality's details as the administrator entered them. The defaults describe an unnamed ward (区)."""
 
     name: str = ""
     kind: str = "区"
@@ -45,45 +45,53 @@ class Municipality:
     it_office: str = IT_OFFICE
     review_board: str = REVIEW_BOARD
     number_format: str = NUMBER_FORMAT
-    modules_off: str = ""  # the codes of `organization.features`, separated by spaces
+    modules_off: str = ""  # space-separated codes of the disabled `organization.features`
     has_one_officer: bool = False
-    started_on: date | None = None  # of the eight questions; None where it was set up without them
+    started_on: date | None = None  # the day of the set-up questionnaire; None if it was set up without it
     head_approves_filings: bool = False
     publication_method: str = "server"  # see `common.publication`
 
     def began_after(self, day: date) -> bool:
-        """Whether nothing was recorded here yet on `day`, so that an empty register says nothing of it."""
+        """Return whether the system was set up after `day`, in which case an empty register proves nothing about that
+        day.
+        """
         return self.started_on is not None and self.started_on > day
 
     @property
     def began_under_act(self) -> bool:
-        """Whether it was set up when the former ordinance no longer held."""
+        """Whether the system was set up after the national Act had replaced the municipality's privacy ordinance."""
         return self.started_on is not None and regime.on(self.started_on).regime == regime.Regime.ACT
 
     @property
     def head(self) -> str:
-        """区長, 市長, 知事."""
+        """The title of the municipality's mayor or governor, such as 区長, 市長 or 知事."""
         return f"{self.kind}長" if self.kind in _HALLS else "知事"
 
     @property
     def residents(self) -> str:
-        """区民, 市民, 県民."""
+        """The word for the municipality's residents, such as 区民, 市民 or 県民."""
         return f"{self.kind}民"
 
     @property
     def hall(self) -> str:
-        """区役所, 町役場, 県庁."""
+        """The word for the municipality's main office, such as 区役所, 町役場 or 県庁."""
         return _HALLS.get(self.kind, f"{self.kind}庁")
 
     def qualified(self, title: str) -> str:
-        """`title` after the name, which shares its last character with it: 札幌市長, 札幌市教育委員会, 北海道議会."""
+        """Prefix `title` with the municipality's name, without repeating a shared character such as 市.
+
+        Examples: 札幌市長, 札幌市教育委員会, 北海道議会.
+        """
         if title.startswith(self.name):
             return title
         shares = re.match(rf"{self.kind}(?:長|議会|立|役[所場]|庁|.+委員|.+管理者)", title)
         return self.name + (title[1:] if shares and self.name.endswith(self.kind) else title)
 
     def localize(self, text: str) -> str:
-        """`text` with this municipality's words for 練馬区, 区, 区長, 区民, 区役所, 情報公開課 and 情報政策課."""
+        """Replace the model ward's terms in `text` with this municipality's.
+
+        The terms are 練馬区, 区, 区長, 区民, 区役所, 情報公開課 and 情報政策課.
+        """
         return _WORDS.sub(lambda found: self._word(found[0]), text)
 
     def _word(self, word: str) -> str:
@@ -112,12 +120,12 @@ _scope: ContextVar[_Scope | None] = ContextVar("municipality", default=None)
 
 
 def register(read: Callable[[], Municipality]) -> None:
-    """How the facts are read from the database."""
+    """Set the function that loads the municipality's details from the database."""
     _process.read = read
 
 
 def remember(found: Municipality) -> Municipality:
-    """Note facts that were just written, or read along with something else."""
+    """Cache and return municipality details that were just saved, or loaded as part of another query."""
     _process.last = found
     if scope := _scope.get():
         scope.found = found
@@ -126,28 +134,37 @@ def remember(found: Municipality) -> Municipality:
 
 @contextmanager
 def holding(*, reads_on_demand: bool = False) -> Iterator[None]:
-    """Inside the block, which is one request, job or command, the facts are read at most once.
+    """Cache the municipality's details within the block (one request, job or command), so they are loaded at most once.
 
-    With `reads_on_demand` even `last_read` reads them, where nothing has yet.
+    With `reads_on_demand`, `last_read` also loads them if nothing has yet.
     """
     with _scope.set(_Scope(reads_on_demand)):
         yield
 
 
 def current() -> Municipality:
-    """The municipality. No query on a staff page or a public page, which have read it; elsewhere one."""
+    """Return the municipality's details, with one query unless they are already cached for this request or job.
+
+    Staff pages and public pages have always loaded them.
+    """
     scope = _scope.get()
     return scope.found if scope and scope.found else remember(_process.read())
 
 
 def last_read() -> Municipality:
-    """As `current`, for code that also runs without a database, such as an error page or a migration."""
+    """Return the most recently loaded municipality details, for code that may run without a database.
+
+    Error pages and migrations are examples. It queries only inside `holding` with `reads_on_demand`.
+    """
     scope = _scope.get()
     return current() if scope and (scope.found or scope.reads_on_demand) else _process.last
 
 
 def localize(text: str) -> str:
-    """A text of the source in the municipality's words. Not for what a user typed."""
+    """Replace the model ward's terms in a text from the source with this municipality's.
+
+    Do not use it on user input.
+    """
     return last_read().localize(text)
 
 

@@ -1,4 +1,4 @@
-"""一覧のページ: rows of one page and the words and addresses at its foot (template ui/_pager.html)."""
+"""Pagination of lists: one page's rows, with the text and links for ui/_pager.html."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -15,14 +15,12 @@ PER_PAGE = 50
 
 @dataclass(frozen=True)
 class ListPage:
-    """One page of a list."""
-
     rows: list[Any]
     total: int
     words: str
     previous: str
     next: str
-    numbers: Sequence[tuple[str, str, bool]] = ()  # label, URL (none for a gap), whether it is this page
+    numbers: Sequence[tuple[str, str, bool]] = ()  # label, URL ("" for an ellipsis), whether it is the current page
 
 
 def page_of(
@@ -33,10 +31,10 @@ def page_of(
     total: int | None = None,
     shown: QuerySet | None = None,
 ) -> ListPage:
-    """The page that `?page=` asks for, the nearest one when there is none such.
+    """Return the page of `rows` that `?page=` requests, or the first or last page if that number is invalid.
 
-    Two statements; one where the list has counted its rows already (`total`). The addresses keep every other filter.
-    `shown`: the same rows and more, in the same order, without the conditions of `rows`; only what those find is read.
+    This takes two queries, or one if `total` is given. The page's links keep all other query parameters. `shown` is a
+    QuerySet in the same order as `rows` but without its filters; the page's rows are fetched from it by key.
     """
     paginator = Paginator(rows, per_page)
     if total is not None:
@@ -59,11 +57,11 @@ def page_of(
 
 
 def _between(rows: QuerySet | list[Any], shown: QuerySet | None, start: int, end: int, total: int) -> list[Any]:
-    """`rows[start:end]`, of a queryset read from its nearer end: the last page costs what the first does.
+    """Return `rows[start:end]`, scanning a QuerySet from its nearer end so that the last page is as cheap as the first.
 
-    What OFFSET skips, the database walks over, with all that the list shows of a row; so it walks over the keys alone,
-    and the rows are read by them (of `shown`, which asks no costly condition a second time). The order must leave no
-    two rows equal. Of a union, whose rows have no keys of their own, and of a list there is only the plain way.
+    OFFSET makes the database compute every skipped row, so only the keys are sliced. The rows are then fetched by key,
+    from `shown` if given, which avoids repeating expensive filters. The ordering must have no ties. Unions and lists
+    are sliced directly.
     """
     if isinstance(rows, list) or rows.query.combinator:
         return list(rows[start:end])

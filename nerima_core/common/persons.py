@@ -1,4 +1,4 @@
-"""本人の数: a count of persons as typed, exact, 「約」 or a range, with the bounds between which the truth lies."""
+"""Parses a count of persons (本人の数), exact, approximate or a range, into lower and upper bounds."""
 
 from dataclasses import dataclass
 from functools import lru_cache
@@ -7,34 +7,37 @@ from django.core.exceptions import ValidationError
 
 from nerima_core.common.values import counts, without_note
 
-MOST = 2_000_000_000  # what the column holds; more than any register of persons
+MOST = 2_000_000_000  # fits the database column, and exceeds any real register
 EXAMPLES = "1,234人、約1,200人、900〜1,100人、1,000人未満"
 UNKNOWN = counts.UNKNOWN
 
 
 class PersonsTextError(ValueError):
-    """読めない人数: no count; the text is Japanese and fit to be shown."""
+    """A text is not a valid count of persons. The message is in Japanese, for the user."""
 
 
 class UnreadablePersons(PersonsTextError):
-    """人数の形でない: what was typed has not the shape of a count."""
+    """A text cannot be parsed as a count of persons at all, as opposed to having an invalid value."""
 
 
 @dataclass(frozen=True)
 class Persons:
-    """人数: the text as typed and its bounds, both inclusive; None where there is no bound (不明: neither)."""
+    """A count of persons: the text as entered and its inclusive bounds.
+
+    A bound is None if there is none. Both are None for "unknown" (不明).
+    """
 
     text: str
     lowest: int | None
     highest: int | None
 
 
-@lru_cache(maxsize=256)  # an imported row asks three times
+@lru_cache(maxsize=256)  # an import parses each row's count three times
 def parse(text: str) -> Persons:
-    """A count as people write it: 「1,234人」「約1,200人」「900〜1,100人」「100人以上1,000人未満」「不明」.
+    """Parse a count of persons, such as 「1,234人」, 「約1,200人」, 「900〜1,100人」 or 「不明」, into its bounds.
 
-    約 and 程度 leave half a unit of the last written place on both sides (約1,200: 1,150 to 1,250), because the exact
-    number may have been rounded either way. Raises PersonsTextError.
+    "About" (約, 程度) widens both bounds by half of the last significant digit's place, because the number may have
+    been rounded either way: 約1,200 is 1,150 to 1,250. Raises PersonsTextError.
     """
     # The text is kept whole, so a remark beside the count is not lost.
     words = without_note(counts.in_brackets(text).value).value
@@ -56,7 +59,7 @@ def parse(text: str) -> Persons:
 
 
 def validate_persons(text: str) -> None:
-    """For model and form fields: a ValidationError (code `persons`) unless the text is a count."""
+    """Raise ValidationError (code `persons`) unless the text is a valid count of persons."""
     try:
         parse(text)
     except PersonsTextError as error:
@@ -64,6 +67,6 @@ def validate_persons(text: str) -> None:
 
 
 def _half_unit(number: int) -> int:
-    """Half of the place of the last figure that is not 0: 1,200 → 50, 1,000 → 500, 1,234 → 0."""
+    """Return half the place value of the last non-zero digit, rounded down: 1,200 → 50, 1,000 → 500, 1,234 → 0."""
     zeros = len(str(number)) - len(str(number).rstrip("0")) if number else 0
     return 10**zeros // 2 if zeros else 0

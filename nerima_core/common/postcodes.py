@@ -1,4 +1,4 @@
-"""Formats postcodes for papers. People type them with or without the postal mark, and both are stored as typed."""
+"""Formats postcodes for documents. They are stored as entered, with or without the postal mark (〒)."""
 
 POSTCODE_EXAMPLE = "例：123-4567"
 _MARKS_AND_BLANKS = "〒〠〶 \u3000"

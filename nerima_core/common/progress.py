@@ -1,7 +1,7 @@
-"""Lets long work say how far it is, without knowing who listens.
+"""Lets long-running code report its progress without knowing who listens.
 
-Within a request the listener stops work that takes too long; within a job it shows the progress
-(`exchange.slow_requests`). Without a listener nothing happens.
+In a request, the listener stops work that takes too long; in a job, it shows the progress (`exchange.slow_requests`).
+Without a listener, reports are ignored.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sized
@@ -14,22 +14,28 @@ _EVERY = 100
 
 
 class OutOfTime(BaseException):
-    """The request has used up its time. Not an Exception: code that skips a row which fails must not catch it."""
+    """The request has exceeded its time limit. It is not an Exception, so code that skips failing rows lets it pass."""
 
 
 def listening(listener: Listener) -> AbstractContextManager[object]:
-    """`listener` hears every `report` of the block, and may raise to stop the work."""
+    """Return a context manager within which every `report` calls `listener`.
+
+    The listener may raise to stop the work.
+    """
     return _listener.set(listener)
 
 
 def report(done: int = 0, total: int = 0) -> None:
-    """A point at which the work can be abandoned."""
+    """Report progress to the current listener, if any, which may raise to abort the work.
+
+    A `total` of 0 means unknown.
+    """
     if (listener := _listener.get()) is not None:
         listener(done, total)
 
 
 def tracked[T](rows: Iterable[T]) -> Iterator[T]:
-    """`rows`, with a `report` every hundred."""
+    """Yield each of `rows`, reporting progress every 100 rows."""
     total = len(rows) if isinstance(rows, Sized) else 0
     for done, row in enumerate(rows):
         if done % _EVERY == 0:

@@ -1,7 +1,7 @@
-"""Whether what was published has reached the residents, for every layer (docs/public-site.md).
+"""Checks whether a publication is visible to residents yet. Usable from every layer (docs/public-site.md).
 
-Where the municipality carries the public pages out as files, a publication counts only once the upload is recorded.
-Elsewhere these functions cost no query.
+If the municipality exports its public pages as static files, a publication counts only once their upload is recorded.
+Otherwise these functions make no query.
 """
 
 from collections.abc import Callable
@@ -12,19 +12,21 @@ from nerima_core.common import municipality
 
 SERVER, FILES, UNDECIDED = "server", "files", "undecided"
 PENDING = "公表サイトは、まだ更新していません。"
-CHECKS: list[Callable[[str], bool]] = []  # by the URL of a public page; `public` adds its own while it starts
+CHECKS: list[Callable[[str], bool]] = []  # each says whether a URL awaits upload; `public` adds one at start-up
 
 
 def is_carried_out() -> bool:
-    """Whether residents read a copy on another server."""
+    """Return whether the public pages are exported as static files and served from another server."""
     return municipality.last_read().publication_method == FILES
 
 
 def awaits_upload(route: str, *arguments: object) -> bool:
-    """Whether this public page is new, changed or withdrawn since the copy that was last put up."""
+    """Return whether the public page is new, changed or withdrawn since the static site was last uploaded."""
     return is_carried_out() and any(check(reverse(route, args=arguments)) for check in CHECKS)
 
 
 def pending_note(route: str, *arguments: object) -> str:
-    """What follows the day of a publication that `awaits_upload`; else empty."""
+    """Return a "not uploaded yet" note to append to a publication date if the public page awaits upload;
+    otherwise "".
+    """
     return "（公表サイトは未更新）" if awaits_upload(route, *arguments) else ""

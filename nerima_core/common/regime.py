@@ -1,9 +1,9 @@
-"""制度: which rules on personal data hold on a day. National law by date; a ward's own decisions are rows elsewhere.
+"""The legal regime (制度) for personal data by date. A ward's own decisions are stored in the database instead.
 
-The ward's ordinance (平成12年3月 練馬区条例第79号) held until the Act on the Protection of Personal Information
-(平成15年法律第57号) came to apply to local public bodies themselves, on 2023-04-01 (令和3年法律第37号第51条).
-From then on it depends also on the body: the Act leaves local assemblies out of its chapter 5, and treats what
-hospitals and clinics do as a private business does.
+The ward's ordinance (平成12年3月 練馬区条例第79号) applied until 2023-04-01, when the Act on the Protection of Personal
+Information (平成15年法律第57号) began to apply directly to local public bodies (令和3年法律第37号第51条). Since then
+the regime also depends on the body: the Act excludes local assemblies from its chapter 5, and treats hospitals and
+clinics like private businesses.
 """
 
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from django.db.models import TextChoices
 
 
 class Regime(TextChoices):
-    """制度の区分."""
+    """The legal regime (制度) that governs personal data: the former ordinance, the Act, or a special case under it."""
 
     ORDINANCE = "ordinance", "旧条例"
     ACT = "act", "個人情報保護法"
@@ -22,7 +22,7 @@ class Regime(TextChoices):
 
 
 class Body(TextChoices):
-    """制度からみた組織の区別: what the Act distinguishes among the bodies of a ward."""
+    """The kinds of municipal bodies that the Act treats differently."""
 
     ORDINARY = "ordinary", "議会・病院・診療所以外"
     ASSEMBLY = "assembly", "議会"
@@ -31,13 +31,16 @@ class Body(TextChoices):
 
 @dataclass(frozen=True)
 class Rules:
-    """その制度の決まりと言葉: from `first` (None = from the beginning) to `last` (None = still), both inclusive.
+    """The rules and terms of one legal regime, in force from `first` to `last` inclusive (None means unbounded).
 
-    `consults_by_kind`: whether the council is asked about linkages, outsourcings and uses as such. `use_provision` is
-    what the record of a use for another purpose cites; the boxes on its sheet are rows. `living_only`: the article by
-    which information on the dead is no 個人情報. `chapter5` says whether chapter 5 of the Act holds (duties of
-    行政機関等), or at least its ファイル簿 and disclosure; `outside_citation` is the article that leaves a body out of
-    it. An empty text means that no source says it.
+    consults_by_kind  whether linkages, outsourcing and out-of-purpose uses go to the council just for being such
+    use_provision     the article that an out-of-purpose use record cites; its sheet's checkboxes are database rows
+    living_only       the article under which information on the dead is not personal information (個人情報)
+    chapter5          whether chapter 5 of the Act (duties of 行政機関等) applies, at least its file register
+                      (ファイル簿) and disclosure
+    outside_citation  the article that excludes the body from chapter 5
+
+    An empty text means that no source states it.
     """
 
     regime: Regime
@@ -49,7 +52,7 @@ class Rules:
     bodies: frozenset[Body] = frozenset(Body)
     chapter5: bool = False
     outside_citation: str = ""
-    sensitive_data: str = "要配慮個人情報"  # what the data that needs special care is called
+    sensitive_data: str = "要配慮個人情報"  # the regime's term for sensitive information
 
 
 # Domain §3.3, §3.8 and §8-1.
@@ -66,7 +69,7 @@ TABLE = (
         regime=Regime.ACT,
         first=date(2023, 4, 1),
         last=None,
-        consults_by_kind=False,  # 法第129条: only where expert opinion is specially needed
+        consults_by_kind=False,  # 法第129条: only if expert opinion is specially needed
         use_provision="個人情報の保護に関する法律第69条",
         living_only="個人情報の保護に関する法律第2条第1項",  # 「生存する個人に関する情報」
         bodies=frozenset({Body.ORDINARY}),
@@ -76,8 +79,8 @@ TABLE = (
         regime=Regime.MEDICAL,
         first=date(2023, 4, 1),
         last=None,
-        # 法第58条第2項第1号: chapter 4 holds for running them.
-        # 法第125条第1項: of chapter 5, 第75条 and 第4節 hold still.
+        # 法第58条第2項第1号: chapter 4 applies to running hospitals and clinics.
+        # 法第125条第1項: of chapter 5, 第75条 and 第4節 still apply.
         consults_by_kind=False,
         use_provision="個人情報の保護に関する法律第18条",
         bodies=frozenset({Body.MEDICAL}),
@@ -87,7 +90,8 @@ TABLE = (
         regime=Regime.ASSEMBLY,
         first=date(2023, 4, 1),
         last=None,
-        # 法第2条第11項第2号: 「地方公共団体の機関（議会を除く。…）」. The sources hold no rule of its own.
+        # 法第2条第11項第2号: 「地方公共団体の機関（議会を除く。…）」. The sources contain no rules of the assembly's
+        # own.
         consults_by_kind=False,
         use_provision="",
         bodies=frozenset({Body.ASSEMBLY}),
@@ -97,13 +101,15 @@ TABLE = (
 
 
 def on(day: date, body: Body = Body.ORDINARY) -> Rules:
-    """The rules in force on a day for a kind of body."""
+    """Return the personal data rules in force on `day` for the given kind of body."""
     return next(rules for rules in TABLE if body in rules.bodies and (rules.last is None or day <= rules.last))
 
 
 @dataclass(frozen=True)
 class Exclusion:
-    """適用除外: a fact that keeps a file out of the 個人情報ファイル簿; the law's words and the article."""
+    """A statutory ground (適用除外) for leaving a file out of the public file register, with its wording
+    and citation.
+    """
 
     code: str
     words: str
@@ -112,10 +118,10 @@ class Exclusion:
 
 @dataclass(frozen=True)
 class FileRules:
-    """個人情報ファイル簿の決まり: from `first` to `last` (None = still), both inclusive.
+    """The rules for the public file register (個人情報ファイル簿), in force from `first` to `last` inclusive.
 
-    `minimum_persons`: a file of this many persons or more stands in the register. The citations name the duties that
-    follow: to make it at once, to publish it, to correct it at once, to strike an entry out without delay.
+    `last` is None while they still apply. A file with at least `minimum_persons` persons is listed. The citations name
+    the resulting duties: to create the register at once, publish it, correct it at once, and remove an entry promptly.
     """
 
     first: date
@@ -132,8 +138,8 @@ class FileRules:
     exclusions: tuple[Exclusion, ...]
 
 
-# 法第74条第2項第9号 is no fact to be ticked: it follows from the count. 第5号 speaks of files notified to the
-# Commission under 第74条第1項, which binds the national ministries alone.
+# Two grounds are not listed. 法第74条第2項第9号 is derived from the count of persons. 第5号 concerns files notified to
+# the Commission under 第74条第1項, which binds only the national ministries.
 _EXCLUSIONS = (
     Exclusion(
         "national_interest",
@@ -187,7 +193,8 @@ _EXCLUSIONS = (
     ),
 )
 
-# Domain §3.2. Before 2023-04-01 the ward registered its files under its own ordinance and no such register was due.
+# Domain §3.2. Before 2023-04-01, the ward registered its files under its own ordinance, and this register was not
+# required.
 FILE_TABLE = (
     FileRules(
         first=date(2023, 4, 1),
@@ -208,7 +215,9 @@ FILE_TABLE = (
 
 
 def files_on(day: date) -> FileRules | None:
-    """個人情報ファイル簿の決まり on a day; None while the law demanded no such register of a ward."""
+    """Return the rules for the public file register (個人情報ファイル簿) on `day`, or None if none was
+    required then.
+    """
     for rules in FILE_TABLE:
         if rules.first <= day and (rules.last is None or day <= rules.last):
             return rules

@@ -1,10 +1,12 @@
-"""A page that writes nothing reads each thing once, however many of its parts ask for it.
+"""A per-request cache, so that a read-only page loads each value once however many of its parts need it.
 
-@read_once
-def facts_of(incident, day): ...
+Decorate both the function and the view:
 
-@shares_reads
-def view_incident(request, pk): ...
+    @request_cached
+    def facts_of(incident, day): ...
+
+    @with_request_cache
+    def view_incident(request, pk): ...
 """
 
 from collections.abc import Callable, Hashable, Iterator
@@ -22,14 +24,17 @@ _RESULTS: ContextVar[dict[Hashable, Any] | None] = ContextVar("repeated_reads", 
 
 @contextmanager
 def request_cache_scope() -> Iterator[None]:
-    """Around code that writes nothing. A block inside another shares its results."""
+    """Cache the results of `request_cached` functions within the block, which must not write to the database.
+
+    A nested block shares the outer block's cache.
+    """
     outer = _RESULTS.get()
     with _RESULTS.set({} if outer is None else outer):
         yield
 
 
 def with_request_cache(view: Callable[..., Any]) -> Callable[..., Any]:
-    """A view whose GET runs inside `request_cache_scope`, its template included."""
+    """Decorate a view so that its GET requests, including template rendering, run inside `request_cache_scope`."""
 
     @wraps(view)
     def respond(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
@@ -43,13 +48,13 @@ def with_request_cache(view: Callable[..., Any]) -> Callable[..., Any]:
 
 
 def remember[T](function: Callable[..., T], result: T, *args: Hashable) -> None:
-    """Give a `request_cached` function the result that the page has read in another way."""
+    """Store `result` as the cached value of the `request_cached` function for `args`, if a cache scope is active."""
     if (results := _RESULTS.get()) is not None:
         results[unwrap(function), args] = result
 
 
 def request_cached[**P, T](function: Callable[P, T]) -> Callable[P, T]:
-    """Inside `request_cache_scope`, equal arguments give the first result, which callers must not modify."""
+    """Decorate a function to cache its result by arguments inside `request_cache_scope`. Do not modify the result."""
 
     @wraps(function)
     def read(*args: P.args, **kwargs: P.kwargs) -> T:

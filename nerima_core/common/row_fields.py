@@ -1,6 +1,7 @@
-"""番号付きの行: short tables that belong to one version (再委託の一覧, 根拠文書…), as one column.
+"""Fields that store a short table of numbered rows, such as a list of subcontracts (再委託), in one JSON column.
 
-Such rows are what the sheet prints: they are copied with the version, compared with it, and have no life of their own.
+The rows are part of what a version's sheet prints. They are copied and compared with the version, and have no identity
+of their own.
 """
 
 import json
@@ -19,15 +20,16 @@ from nerima_core.common.wareki import BLANK, PartialDate, Precision
 
 MOST_ROWS = 50
 MOST_CHARACTERS = 500
-BLANK_ROWS = 5  # that 「…を追加」 can give without a script; saving offers more
+BLANK_ROWS = 5  # rows that the "add" button can reveal without JavaScript; saving provides more
 
 
 @dataclass(frozen=True)
 class Column:
-    """One column: its name in the row, its words, whether a row needs it, a date, a few characters, or of `choices`.
+    """The definition of one column of a RowsField table.
 
-    A column that `is_follow_up` is shown once an earlier cell holds one of its column's `asking` choices. One with a
-    `rare_case` is folded behind those words. One that `is_hidden` holds a key for the program.
+    `name` is the key in each row. `needed` makes the cell required, `is_date` a date, and `is_short` a narrow input. An
+    `is_follow_up` column is shown once an earlier cell has one of its own column's `asking` choices. A column with a
+    `rare_case` is collapsed under that text. An `is_hidden` column contains a key for the program.
     """
 
     name: str
@@ -42,13 +44,16 @@ class Column:
     is_hidden: bool = False
 
     def shown(self, row: Mapping[str, str]) -> str:
-        """The cell as a person reads it."""
+        """Return the display text of this column's cell in `row`: the choice's label, or the text itself."""
         text = row.get(self.name, "")
         return self.choices.get(text, text)
 
 
 def date_in(row: Mapping[str, str], name: str) -> PartialDate:
-    """The date that stands in a cell; blank when none does, with its text when what is being typed is no date yet."""
+    """Return the date in the row's cell `name`, or the blank date if the cell is empty.
+
+    A text that cannot be parsed gives a blank date that keeps the text.
+    """
     if not row.get(name):
         return BLANK
     try:
@@ -60,7 +65,10 @@ def date_in(row: Mapping[str, str], name: str) -> PartialDate:
 def checked(
     rows: Iterable[Mapping[str, str]], columns: Iterable[Column], most: int = MOST_ROWS
 ) -> list[dict[str, str]]:
-    """The rows without the empty ones, cells trimmed. ValidationError with the row's number for what cannot stand."""
+    """Validate the rows and return them with cells stripped and empty rows dropped.
+
+    Raises ValidationError for too many rows, or with the row number of each invalid cell.
+    """
     columns = list(columns)
     kept = [{c.name: str(row.get(c.name, "")).strip() for c in columns} for row in rows]
     kept = [row for row in kept if any(row.values())]
@@ -92,7 +100,7 @@ def _faults(column: Column, row: Mapping[str, str]) -> Iterable[str]:
 
 
 class _Readable(json.JSONEncoder):
-    """Japanese stands in the column as it is, so that a search in the database finds it on both engines."""
+    """A JSON encoder that leaves Japanese unescaped, so that a text search finds it in both SQLite and PostgreSQL."""
 
     def __init__(self, **kwargs: Any) -> None:
         kwargs["ensure_ascii"] = False
@@ -100,7 +108,7 @@ class _Readable(json.JSONEncoder):
 
 
 class RowsField(models.JSONField):
-    """番号付きの行の列: a list of rows, each a mapping of the columns' names to texts."""
+    """A JSON model field for a short table: a list of rows, each a dict from column name to text."""
 
     def __init__(self, verbose_name: str | None = None, columns: Iterable[Column] = (), **kwargs: Any) -> None:
         self.columns = tuple(columns)
@@ -109,42 +117,42 @@ class RowsField(models.JSONField):
         super().__init__(verbose_name, **given)
 
     def deconstruct(self) -> Any:
-        """In a migration a JSON column: which columns a row has is no matter of the table."""
+        """Deconstruct as a plain JSONField, because the row's columns do not affect the database schema."""
         name, _, args, kwargs = super().deconstruct()
         kwargs.pop("encoder")
         return name, "django.db.models.JSONField", args, kwargs
 
     def validate(self, value: Any, model_instance: models.Model | None) -> None:
-        """Only rows that `checked` leaves as they are."""
+        """Raise ValidationError unless the value is a list of valid, already cleaned rows."""
         if not isinstance(value, list) or not all(isinstance(row, dict) for row in value):
             raise ValidationError("行の形式が正しくありません。", "rows")
         if checked(value, self.columns) != value:
             raise ValidationError("行の形式が正しくありません。", "rows")
 
     def formfield(self, **kwargs: Any) -> Any:
-        """The table of input boxes."""
+        """Return a RowsFormField, which edits the rows as a table of inputs."""
         label, help_text = kwargs.get("label", self.verbose_name), kwargs.get("help_text", self.help_text)
         return RowsFormField(columns=self.columns, label=label, help_text=help_text)
 
     def in_words(self, value: list[Mapping[str, str]]) -> str:
-        """The rows as the trail and a comparison show them."""
+        """Format the rows as numbered lines of text, for the audit trail and for comparisons."""
         return "\n".join(f"{number} {line}" for number, line in enumerate(self.lines(value), start=1))
 
     def lines(self, value: Iterable[Mapping[str, str]]) -> list[str]:
-        """Each row as one line, cells apart by 「　」."""
+        """Return one line of text per row, with its visible cells separated by full-width spaces."""
         return ["　".join(filter(None, (column.shown(row) for column in self.shown_columns))) for row in value]
 
 
 @dataclass(frozen=True)
 class ShownRow:
-    """A row of the widget. A spare one waits behind 「…を追加」."""
+    """One row of inputs in a RowsWidget. A spare row stays hidden until the user presses "add" (「…を追加」)."""
 
     cells: list[dict[str, Any]]
     is_spare: bool
 
 
 class RowsWidget(forms.Widget):
-    """A table of input boxes: the rows that stand, or one empty row; a row is taken out by emptying it."""
+    """A table of inputs that shows the existing rows, or one empty row. The user removes a row by clearing it."""
 
     template_name = "ui/_rows_input.html"
     use_fieldset = True
@@ -157,11 +165,11 @@ class RowsWidget(forms.Widget):
         super().__init__(attrs)
 
     def input_names(self, name: str) -> list[str]:
-        """The names under which a browser sends the cells; each comes once a row."""
+        """Return the HTML input name of each column. The browser submits each name once per row."""
         return [f"{name}.{column.name}" for column in self.columns]
 
     def value_from_datadict(self, data: Any, files: Any, name: str) -> list[dict[str, str]]:
-        """The rows as typed, in their order, without the empty ones: a preview shows them before they are checked."""
+        """Return the submitted non-empty rows in order, unvalidated, so that a preview can show them."""
         if not hasattr(data, "getlist"):  # Django lets a form be bound to a plain dict
             return list(data.get(name) or [])
         cells = [data.getlist(each) for each in self.input_names(name)]
@@ -170,11 +178,11 @@ class RowsWidget(forms.Widget):
         return [dict(zip(names, row, strict=True)) for row in rows if any(row)]
 
     def value_omitted_from_data(self, data: Any, files: Any, name: str) -> bool:
-        """Whether nothing of the table was sent."""
+        """Return whether the submitted data contains none of the table's inputs."""
         return not any(each in data for each in (name, *self.input_names(name)))
 
     def get_context(self, name: str, value: Any, attrs: Any) -> dict[str, Any]:
-        """What the template draws."""
+        """Add the filled rows and some blank rows to the widget's template context."""
         context = super().get_context(name, value, attrs)
         filled = [row for row in value or [] if any(row.values())]
         blank_rows = min(self.blank_rows, self.most - len(filled))
@@ -195,7 +203,7 @@ class RowsWidget(forms.Widget):
 
 
 class RowsFormField(forms.Field):
-    """番号付きの行の入力らん: cleans to the rows that are not empty."""
+    """A form field for a table of numbered rows, which cleans to a list of the non-empty rows."""
 
     def __init__(
         self, *, columns: Iterable[Column], blank_rows: int = BLANK_ROWS, most: int = MOST_ROWS, **kwargs: Any
@@ -206,10 +214,10 @@ class RowsFormField(forms.Field):
         self.widget.row_name = self.label or RowsWidget.row_name
 
     def to_python(self, value: Any) -> list[dict[str, str]]:
-        """The rows; ValidationError that names the row."""
+        """Return the cleaned, non-empty rows. Raises ValidationError with the number of each invalid row."""
         return checked(value or [], self.columns, self.most)
 
     def has_changed(self, initial: Any, data: Any) -> bool:
-        """Whether a row differs."""
+        """Return whether the submitted non-empty rows differ from the initial ones."""
         typed = [row for row in data or [] if any(row.values())]
         return not self.disabled and list(initial or []) != typed

@@ -1,4 +1,4 @@
-"""新しいデータベース: one with migrations that this program does not have is refused before anything is written."""
+"""Checks that the database's migrations match this release, so that a newer database is rejected before any write."""
 
 import pkgutil
 from collections.abc import Iterable
@@ -14,33 +14,36 @@ from django.db.migrations.recorder import MigrationRecorder
 from nerima_core.common import database_encoding, upgrade_marker
 
 UNFINISHED_MOVE = "unfinished_database_move"  # the table that marks the target of operations.database_move
-REMOVED_APPS = frozenset({"import_export"})  # of earlier releases; add the label of an app that leaves INSTALLED_APPS
+REMOVED_APPS = frozenset({"import_export"})  # apps of earlier releases; add each label removed from INSTALLED_APPS
 
 
 def project_labels() -> set[str]:
-    """The labels of the project's own apps."""
+    """Return the labels of the project's own apps."""
     return {config.label for config in apps.get_app_configs() if config.name in settings.PROJECT_APPS}
 
 
 def unknown(applied: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
-    """Those of the `applied` migrations, (app, name), that this program lacks, be it with their whole app.
+    """Return the `applied` migrations, as `(app, name)`, that this release does not have, even if their app is unknown.
 
-    An installed package may drop migrations of its own.
+    Third-party apps are ignored, because a package may drop its own migrations.
     """
     ignored = ({config.label for config in apps.get_app_configs()} - project_labels()) | REMOVED_APPS
     strange = {key for key in {*applied} - _on_disk() if key[0] not in ignored}
-    if strange:  # perhaps squashed since
+    if strange:  # they may have been squashed
         strange -= {old for new in MigrationLoader(None).disk_migrations.values() for old in new.replaces}
     return sorted(strange)
 
 
 def is_migrated() -> bool:
-    """Whether the database has every migration of this program."""
+    """Return whether every migration of this release has been applied to the database."""
     return _on_disk() <= MigrationRecorder(connections["default"]).applied_migrations().keys()
 
 
 def refusals(*, will_migrate: bool = False, will_upgrade: bool = False) -> list[str]:
-    """Why neither pages nor worker may start: tables not UTF8, half moved or upgraded, later, or not migrated."""
+    """Return messages on why the web server and the worker must not start with this database, or `[]`.
+
+    The reasons are a non-UTF8 encoding, an unfinished move or upgrade, and unknown or unapplied migrations.
+    """
     manage = settings.MANAGE_COMMAND
     if errors := database_encoding.check(["default"]):
         return [f"{error.msg}{error.hint}" for error in errors]
@@ -56,7 +59,10 @@ def refusals(*, will_migrate: bool = False, will_upgrade: bool = False) -> list[
 
 
 def _on_disk() -> set[tuple[str, str]]:
-    """(app, name) by the names of the files: each start asks, and reading them builds every field of every table."""
+    """Return `(app, name)` for every migration file, judging by file names alone.
+
+    This runs at every start, and importing the migrations would build every field of every table.
+    """
     return {
         (config.label, module.name)
         for config in apps.get_app_configs()
@@ -65,7 +71,11 @@ def _on_disk() -> set[tuple[str, str]]:
 
 
 def check(databases: Iterable[str] | None = None, **kwargs: Any) -> list[Error]:
-    """What `migrate` asks first: a restored copy of a later version, or one of before the tables were counted anew."""
+    """Return a system check error for each database that has migrations unknown to this release.
+
+    `migrate` runs this first. It catches a copy restored from a later release, or from before the migrations were
+    renumbered.
+    """
     errors = []
     for alias in databases or []:
         if strange := unknown(MigrationRecorder(connections[alias]).applied_migrations()):

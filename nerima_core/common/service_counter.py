@@ -1,6 +1,6 @@
-"""The counter (窓口) for requests: a fact that was typed in one app serves the others, also those below it.
+"""Shares the location and hours of the public service counter (窓口) between apps, including with lower layers.
 
-An app reads its own setting first, and asks here where that is empty.
+An app reads its own setting first, and falls back to this module if that is empty.
 """
 
 from collections.abc import Callable
@@ -11,20 +11,21 @@ from nerima_core.common.request_cache import request_cached
 
 Fact = Literal["place", "hours"]
 _SOURCES: dict[Fact, list[Callable[[date], str]]] = {"place": [], "hours": []}
-PLACE_TRAILS: list[Callable[[], list[str]]] = []  # each gives all places that its app has saved, the present one last
+# each returns all locations that its app has saved, the current one last
+PLACE_TRAILS: list[Callable[[], list[str]]] = []
 
 
 def places() -> list[str]:
-    """Every place that the counter has had, the present one last."""
+    """Return every location that the service counter has had, with the current one last."""
     return [place for trail in PLACE_TRAILS for place in trail()]
 
 
 def register(fact: Fact, source: Callable[[date], str]) -> None:
-    """Called in `AppConfig.ready`. `source` gives the text for a day, or an empty one."""
+    """Register a function that returns the counter's place or hours on a day, or "". Call this in `AppConfig.ready`."""
     _SOURCES[fact].append(source)
 
 
 @request_cached
 def given(fact: Fact, day: date) -> str:
-    """Empty where nobody has typed it."""
+    """Return the service counter's place or hours on `day` from the first app that has a value, or ""."""
     return next(filter(None, (source(day) for source in _SOURCES[fact])), "")

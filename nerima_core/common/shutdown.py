@@ -1,4 +1,4 @@
-"""Ends a job or a chore in good order when its worker is told to stop, before the worker would be killed."""
+"""Stops a job or periodic job cleanly when its worker is asked to shut down, before the worker is killed."""
 
 import signal
 import threading
@@ -10,14 +10,17 @@ GRACE = 3  # seconds in which the work may still finish
 
 
 class Stopped(SystemExit):
-    """Leaves the work through every `with` and `finally`. No `except Exception` catches it."""
+    """Raised in running work when the worker shuts down.
+
+    Cleanup code runs, but `except Exception` does not catch it.
+    """
 
 
 @contextmanager
 def stoppable() -> Iterator[None]:
-    """Raises Stopped in the block, GRACE after the worker has heard TERM or Ctrl-C."""
+    """Raise Stopped inside the block GRACE seconds after the worker receives SIGTERM or SIGINT."""
     is_main = threading.current_thread() is threading.main_thread()
-    heard = signal.getsignal(signal.SIGTERM)  # the worker's, which takes no further task
+    heard = signal.getsignal(signal.SIGTERM)  # the worker's handler, which stops it from taking new tasks
     if not (is_main and callable(heard)):
         yield
         return
@@ -38,5 +41,5 @@ def stoppable() -> Iterator[None]:
 
 
 def stop(number: int, frame: FrameType | None) -> None:
-    """A signal's handler."""
+    """Handle a signal by raising Stopped."""
     raise Stopped

@@ -1,6 +1,6 @@
-"""What was typed into a form that cannot be saved, to be shown so that it can be copied.
+"""Recovers the input of a form that cannot be saved, so that it can be shown for the user to copy.
 
-A step's form carries the labels of its text fields, since it may be gone by then: `{% label_field form %}`.
+A step's form may no longer exist by then, so it posts the labels of its text fields: `{% label_field form %}`.
 """
 
 import json
@@ -20,19 +20,22 @@ from nerima_core.common.row_fields import RowsFormField
 
 type Sent = "MultiValueDict[str, Any]"
 FIELD = "field_labels"
-# How the names of hidden fields end.
+# The suffixes of hidden fields' names.
 _UNSEEN = ("token", "lock", "version", "then", "buffered_as", "labels", "seen", "-asked", "-group")
-_PIECE, _PIECES = 64 * 1024, 16  # a megabyte at each end of a body
+_PIECE, _PIECES = 64 * 1024, 16  # one megabyte at each end of a request body
 _PART = re.compile(r'^Content-Disposition: form-data; name="([^"]*)"\r\n\r\n(.*)', re.DOTALL | re.MULTILINE)
 
 
 def is_secret(name: str) -> bool:
-    """Whether a form with a field of this name is never shown again."""
+    """Return whether a field name indicates a password or secret. A form with such a field is never shown back."""
     return "password" in name or name.startswith("secret_")
 
 
 def labels_of(form: forms.BaseForm) -> str:
-    """JSON: the label of each text field, and the names under which it is sent, each with its column in a table."""
+    """Return JSON that lists each text field of the form as `[label, {input name: column label}]`.
+
+    The column label is "" for a field that is not a table.
+    """
     found = []
     for one in form.visible_fields():
         if isinstance(one.field, RowsFormField):
@@ -44,7 +47,10 @@ def labels_of(form: forms.BaseForm) -> str:
 
 
 def typed_in(sent: Sent) -> list[tuple[str, str, str]]:
-    """Name, label and text of what was typed, a table with a line for each row. Not every form carries labels."""
+    """Return `(name, label, text)` for each text in the submitted data, with one line per row for a table.
+
+    Labels are "" if the form did not post them. The list is empty if the data contains a secret field.
+    """
     if any(map(is_secret, sent)):
         return []
     if FIELD not in sent:
@@ -65,14 +71,15 @@ def _labels(sent: Sent) -> Iterator[tuple[str, dict[str, str]]]:
     for text in sent.getlist(FIELD):
         try:
             yield from [(str(label), {**columns}) for label, columns in json.loads(text) if columns]
-        except ValueError, TypeError:  # not what a page of ours has sent
+        except ValueError, TypeError:  # not sent by one of our pages
             continue
 
 
 class BodyEnds:
-    """Keeps the start and the end of a request's body while Django reads it.
+    """Records the start and end of a request's body while Django reads it.
 
-    Django keeps no field of a form that is too large. Those before and behind the large one are in these ends.
+    Django discards every field of a form that is too large. The fields before and after the large one can be recovered
+    from these two ends.
     """
 
     def __init__(self, request: HttpRequest) -> None:
@@ -83,7 +90,7 @@ class BodyEnds:
         request.read = self.read  # type: ignore[method-assign]
 
     def read(self, size: int | None = -1) -> bytes:
-        """As `HttpRequest.read`."""
+        """Read from the request like `HttpRequest.read`, recording the start and end of the body."""
         content: bytes = self._read(size)
         for start in range(0, len(content), _PIECE):
             self._count += 1
@@ -91,7 +98,10 @@ class BodyEnds:
         return content
 
     def fields(self, most: int) -> Sent:
-        """What was sent, after reading at most `most` further bytes. A value across the middle is cut."""
+        """Read at most `most` more bytes, and return the form fields found in the start and end of the body.
+
+        A value that reaches into the discarded middle is truncated.
+        """
         while most > 0 and (content := self.read(min(_PIECE, most))):
             most -= len(content)
         head, tail = b"".join(self._head), b"".join(self._tail)

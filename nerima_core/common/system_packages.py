@@ -1,10 +1,10 @@
-"""System packages (システムのパッケージ): how a missing one is reported, with the command that installs it."""
+"""Reports missing operating system packages, with the command that installs them."""
 
 from collections.abc import Iterable, Sequence
 
 from django.core.checks import CheckMessage, Error
 
-# The Debian package of each program that backups run; PostgreSQL's depend on the server's version.
+# The Debian package for each program that backups run. PostgreSQL's packages depend on the server's version.
 PROGRAMS = {
     "age": "age",
     "age-keygen": "age",
@@ -12,7 +12,7 @@ PROGRAMS = {
 
 
 class MissingPackage(Error):
-    """A failed system check that the installation of `packages` mends."""
+    """A system check error that is fixed by installing the operating system `packages`."""
 
     def __init__(self, message: str, packages: Sequence[str], *, id: str) -> None:
         super().__init__(message, hint=install_hint(packages), id=id)
@@ -20,11 +20,11 @@ class MissingPackage(Error):
 
 
 def install_hint(packages: Iterable[str]) -> str:
-    """What the administrator shall run, on a line of its own so that it can be copied."""
+    """Return a Japanese hint with the `apt-get install` command for `packages`, on its own line for copying."""
     return f"管理者の権限で、以下のコマンドを実行してください。\n  apt-get install {' '.join(sorted(set(packages)))}"
 
 
 def summary(problems: Sequence[CheckMessage]) -> list[str]:
-    """One line for each of `problems`, then the one command that installs all their packages."""
+    """Return each distinct message of `problems`, followed by one command that installs all their missing packages."""
     packages = [name for problem in problems if isinstance(problem, MissingPackage) for name in problem.packages]
     return [*dict.fromkeys(problem.msg for problem in problems), *([install_hint(packages)] if packages else [])]

@@ -1,7 +1,7 @@
-"""Temporary files with personal data: without a name, or in folders that `sweep` removes when their process is gone.
+"""Temporary files for personal data. They are unnamed, or in folders that `sweep` removes after their process dies.
 
-A folder is locked while it is in use. The system releases the lock however the process ends, so no age or process ID
-has to be guessed.
+A folder is locked while it is in use. The system releases the lock however the process ends, so there is no need to
+guess from its age or a process ID.
 """
 
 import atexit
@@ -21,9 +21,9 @@ from django.conf import settings
 
 from nerima_core.common.file_descriptors import not_inherited
 
-PREFIX = "nerima-scratch-"  # short: sockets are made below it, and their paths end at 107 bytes
-UNFINISHED = "tmp"  # begins the name that `whole_file` needs on a file system without nameless files
-_EARLIER_PREFIX = "backup-in-hand-"  # of earlier releases
+PREFIX = "nerima-scratch-"  # kept short, because sockets are created in it and their paths are limited to 107 bytes
+UNFINISHED = "tmp"  # the prefix of the temporary name that `whole_file` uses
+_EARLIER_PREFIX = "backup-in-hand-"  # used by earlier releases
 _MEMORY = Path("/dev/shm")  # noqa: S108
 _ROOM = 2**30
 
@@ -32,9 +32,9 @@ _adopted: dict[int, ExitStack] = {}  # by process ID
 
 @contextmanager
 def folder(*, is_large: bool = False) -> Iterator[Path]:
-    """An empty folder that only this user can read; it is removed afterwards.
+    """Yield an empty temporary folder that only this OS user can read, and remove it afterwards.
 
-    It lies in memory where there is room; one that `is_large` lies beside the database, in VAR_DIR.
+    It is created in memory (/dev/shm) if there is room. With `is_large`, it is created in VAR_DIR, beside the database.
     """
     has_room = os.access(_MEMORY, os.W_OK) and shutil.disk_usage(_MEMORY).free > _ROOM
     with _folder(Path(settings.VAR_DIR) if is_large else _MEMORY if has_room else _system_folder()) as path:
@@ -42,20 +42,20 @@ def folder(*, is_large: bool = False) -> Iterator[Path]:
 
 
 def adopt() -> None:
-    """From now on `tempfile` works in a folder of this process: Django's large uploads, and every library's files.
+    """Point `tempfile` at a folder owned by this process, so that `sweep` also cleans up uploads and libraries' files.
 
-    Called at each start, and in a forked process that may be killed apart from its parent.
+    Call this at every start, and in a forked process that may be killed independently of its parent.
     """
     if os.getpid() not in _adopted:
         stack = _adopted[os.getpid()] = ExitStack()
-        with suppress(OSError):  # on a full disk the pages must still be read
+        with suppress(OSError):  # pages must stay readable when the disk is full
             tempfile.tempdir = str(stack.enter_context(_folder(_system_folder())))
 
 
 def sweep() -> None:
-    """Remove this user's folders that no living process holds."""
+    """Remove this OS user's temporary folders that no running process has locked."""
     places = {_MEMORY, Path(settings.VAR_DIR)}
-    with suppress(OSError):  # no temporary folder can be written to
+    with suppress(OSError):  # raised if no system temporary folder is writable
         places.add(_system_folder())
     for place in places:
         names = []
@@ -68,7 +68,10 @@ def sweep() -> None:
 
 @contextmanager
 def whole_file(path: Path, mode: int = 0o600) -> Iterator[BinaryIO]:
-    """A file to write that has no name until the block has ended; then it takes the place of `path`."""
+    """Yield a file to write that atomically replaces `path` when the block succeeds.
+
+    Until then the file has no name, if the file system supports that.
+    """
     unfinished = path.with_name(f"{UNFINISHED}{token_hex(8)}")
     try:
         descriptor, is_nameless = os.open(path.parent, os.O_TMPFILE | os.O_RDWR, mode), True
@@ -81,7 +84,7 @@ def whole_file(path: Path, mode: int = 0o600) -> Iterator[BinaryIO]:
             yield file
             file.flush()
             os.fsync(descriptor)
-            if is_nameless:  # `src_dir_fd` makes Python call linkat, which alone follows the link
+            if is_nameless:  # `src_dir_fd` makes Python call linkat, the only call that follows the symlink
                 os.link(f"/proc/self/fd/{descriptor}", unfinished, src_dir_fd=descriptor)
         unfinished.replace(path)
     finally:
@@ -90,7 +93,7 @@ def whole_file(path: Path, mode: int = 0o600) -> Iterator[BinaryIO]:
 
 @cache
 def _system_folder() -> Path:
-    """TMPDIR or /tmp, as it was before `adopt`."""
+    """Return the system's temporary folder (TMPDIR or /tmp), as it was before `adopt` redirected `tempfile`."""
     return Path(tempfile.gettempdir())
 
 
@@ -133,4 +136,4 @@ def _leave() -> None:
         stack.close()
 
 
-atexit.register(_leave)  # at import, so that it comes after the libraries' own handlers, which expect their files
+atexit.register(_leave)  # registered at import, so that it runs after the libraries' handlers, which need their files

@@ -1,19 +1,19 @@
-"""文字の同一視: folding for search and for codes, and the few characters that no stored text should hold."""
+"""Normalizes text for searching and comparing, and handles invisible and control characters."""
 
 import re
 import unicodedata
 
 import jaconv
 
-# Every line that a clerk, an IME or an old system puts where a hyphen or a prolonged sound mark stands. NFKC leaves
-# most of them alone. 一 (the figure one) looks like one and is none.
+# Every character that a clerk, an IME or an old system may use for a hyphen or a prolonged sound mark. NFKC leaves most
+# of them alone. The kanji 一 (one) looks similar but is not included.
 DASHES = "-‐‑‒–—―−⁃⁻₋─━﹘﹣－ーｰ"
 TILDES = "~〜～∼∽˜〰"
 _DASH_TABLE = str.maketrans(dict.fromkeys(DASHES, "-"))
 _TILDE_TABLE = str.maketrans(dict.fromkeys(TILDES, "~"))
 _WIDE = {code: code + 0xFEE0 for code in range(0x21, 0x7F)}
 
-# The usual form first, then its variants in names and old print (domain: characters).
+# In each set, the usual form comes first, followed by its variants in names and old print (domain: characters).
 _VARIANT_SETS = """
 崎﨑嵜碕 高髙 吉𠮷 斉齊齐斎齋 辺邊邉 浜濱濵 沢澤 広廣 桜櫻 国國 島嶋嶌 瀬瀨 徳德 恵惠 真眞 滝瀧 富冨 峰峯 柳栁桺 桑桒
 館舘 橋槗𣘺 土圡𡈽 来來 竜龍 万萬 与與 誉譽 楽樂 豊豐 満滿 宝寶寳 弥彌 稲稻 伝傳 団團 当當 灯燈 独獨 学學斈 関關 亀龜
@@ -23,15 +23,15 @@ _VARIANT_SETS = """
 翠翆 梅楳 祢禰 蛍螢 覚覺 勲勳 薫薰 経經 継繼 戸戶 産產 証證 戦戰 壮壯 巣巢 帯帶 対對 沖冲 ケヶ カヵ
 """.split()  # noqa: SIM905 (as a list it would be a page long)
 _VARIANTS = str.maketrans({variant: group[0] for group in _VARIANT_SETS for variant in group[1:]})
-# Text copied from a PDF has the radical (部首) for the ideograph of the same shape. Unicode's own mapping leads to the
-# old forms 戶 and 黑, and has none for most of the second block.
+# Text copied from a PDF may contain a radical (部首) in place of the kanji of the same shape. Unicode's own mapping
+# gives the old forms 戶 and 黑, and omits most of the CJK Radicals Supplement block.
 _RADICALS = {code: ord(unicodedata.normalize("NFKC", chr(code))) for code in range(0x2F00, 0x2FD6)}
 _RADICALS |= str.maketrans(
     "⼾⿊⺎⺐⺒⺓⺛⺝⺞⺟⺠⺩⺽⻁⻄⻆⻑⻗⻘⻝⻡⻣⻤⻨⻩⻫⻭⻯⻲",
     "戸黒兀尢巳幺旡月歹母民王臼虎西角長雨青食首骨鬼麦黄斉歯竜亀",
 )
 _RADICAL = re.compile("[\u2e80-\u2fd5]")
-# All foldings of single characters in one pass: a pass over a long text costs more than its normalisation.
+# One table for all single-character replacements, because a pass over a long text costs more than normalizing it.
 _FOLDED = str.maketrans(
     {
         character: jaconv.hira2kata(character).translate(_VARIANTS).translate(_DASH_TABLE).translate(_TILDE_TABLE)
@@ -41,16 +41,17 @@ _FOLDED = str.maketrans(
         }
     }
 )
-# What NFKC may change, each with the character that it may join: one bracket makes NFKC slow over a whole text.
+# Runs that NFKC may change, each with the preceding character that it may combine with. Only these are normalized,
+# because a single full-width bracket makes NFKC slow on a whole text.
 _UNUSUAL = re.compile("(?s).?[^ -~、。ぁ-ゖァ-ー一-鿿]+")
 
-# What turns the direction of a text. It comes along from other programs, unseen; letters that run from right to left
-# need none of it.
+# Bidirectional control characters. They come along invisibly from other programs, and right-to-left letters do not need
+# them.
 _TURNING = "\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069"
 _MARKS = re.compile(f"[{_TURNING}]")
-# What no text of a register holds: that, and everything that moves a printer, but for tabs and line breaks.
+# Characters that no stored text may contain: bidirectional controls, and control codes other than tabs and line breaks.
 _CONTROL = re.compile(f"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f{_TURNING}]")
-# What has no shape and no meaning: Unicode's default ignorable characters, without the three kinds below.
+# Characters with no shape or meaning: Unicode's default ignorables, except the joiners, tags and selectors below.
 _ZERO_WIDTH = (
     f"{_TURNING}\u00ad\u115f\u1160\u180e\u200b\u2060-\u2064\u206a-\u206f\u3164\ufeff\uffa0\ufff9-\ufffb"
     "\U0001d173-\U0001d17a\U000e0001"
@@ -64,17 +65,17 @@ _UNSEEN = re.compile(
     f"(?P<needed>[{_JOINING_SCRIPTS}][{_JOINERS}]|[{_EMOJI}]\u200d(?=[\u2600-\u2bff\U0001f000-\U0001faff])"
     f"|\U0001f3f4[{_TAGS}]+)|[{_ZERO_WIDTH}{_JOINERS}{_TAGS}]"  # tags spell a region's flag
 )
-_STRAY_SELECTORS = re.compile(rf"(?<![^\s{_SELECTOR}])[{_SELECTOR}]+")  # behind no character
+_STRAY_SELECTORS = re.compile(rf"(?<![^\s{_SELECTOR}])[{_SELECTOR}]+")  # selectors that follow no character
 SOFT_BREAK = re.compile("[\v\f\u2028\u2029]")  # Word's line and page breaks, Unicode's separators
-_AROUND = 10  # characters shown on either side of one that cannot be seen
+_AROUND = 10  # characters of context shown on each side of a control character
 
-_LARGEST_KEY = 2**63 - 1  # that a column holds
+_LARGEST_KEY = 2**63 - 1  # the largest value of a bigint column
 
 
 def strip_invisible(text: str) -> str:
-    """見たままの文: without invisible characters, and with one kind of line break. For all that is typed or imported.
+    """Remove invisible characters and convert all line breaks to LF. Applied to all entered or imported text.
 
-    A variation selector behind a character stays, and so does a joiner that a script or an emoji needs.
+    A variation selector after a character is kept, and so is a joiner that a script or an emoji needs.
     """
     if _ANY_UNSEEN.search(text):
         text = _STRAY_SELECTORS.sub("", _UNSEEN.sub(r"\g<needed>", text))
@@ -82,26 +83,28 @@ def strip_invisible(text: str) -> str:
 
 
 def looks_same(one: object, other: object) -> bool:
-    """Whether two values are equal, or are texts that differ in nothing that can be seen."""
+    """Return whether two values are equal, or are texts that differ only in invisible characters and
+    line break style.
+    """
     return one == other or (
         isinstance(one, str) and isinstance(other, str) and strip_invisible(one) == strip_invisible(other)
     )
 
 
 def without_marks(text: str) -> str:
-    """向きを変える文字を除いた文: what is typed or comes in a file, without marks that nobody meant or could find."""
+    """Remove Unicode bidirectional control characters, which get into input unintentionally and cannot be seen."""
     return _MARKS.sub("", text)
 
 
 def without_radicals(text: str) -> str:
-    """With each radical that stands for an ideograph replaced by it: 区⺠部 is 区民部."""
+    """Replace each CJK radical character with the kanji that it looks like: 区⺠部 becomes 区民部."""
     return text.translate(_RADICALS) if _RADICAL.search(text) else text
 
 
 def control_fault(text: str) -> str:
-    """使えない文字: what is wrong with a text that holds control characters, and where; empty for every other.
+    """Return a Japanese error message that locates the control characters in `text`, or "" if it has none.
 
-    The one rule for forms, rows and files: they look like nothing, break XML, and are always an accident.
+    Forms, table rows and imports share this rule. Such characters are invisible, break XML and are always accidental.
     """
     first = _CONTROL.search(text)
     if first is None:
@@ -112,27 +115,27 @@ def control_fault(text: str) -> str:
 
 
 def parse_pk(text: str) -> int | None:
-    """行の番号: the key of a row as an address or a form names it; None for what no column can hold as one."""
+    """Parse a primary key from a URL or a form. Return None unless it is ASCII digits that fit a 64-bit column."""
     is_number = text.isascii() and text.isdecimal() and len(text) <= len(str(_LARGEST_KEY))
     return int(text) if is_number and int(text) <= _LARGEST_KEY else None
 
 
 def fold_dashes(text: str) -> str:
-    """Every kind of dash, minus sign and prolonged sound mark as the one hyphen of codes and dates."""
+    """Replace every kind of dash, minus sign and prolonged sound mark with an ASCII hyphen."""
     return text.translate(_DASH_TABLE)
 
 
 def fold_tildes(text: str) -> str:
-    """Every kind of wave as the one tilde."""
+    """Replace every kind of tilde and wave dash with an ASCII tilde."""
     return text.translate(_TILDE_TABLE)
 
 
 def search_key(text: str) -> str:
-    """検索キー: texts that a person takes for the same have the same key; folding a key changes nothing.
+    """Return a normalized key under which texts that a person would consider the same are equal. It is idempotent.
 
-    NFKC and casefold (０１０２ = 0102, ㈱ = (株), half-width kana), hiragana to katakana, variants of kanji to the
-    usual form (柴﨑 = 柴崎, 髙 = 高, 𠮷 = 吉), nothing invisible, one dash, one tilde, one blank.
-    Small kana stay distinct from large ones. Only for comparing: never shown, never printed.
+    It applies NFKC and casefold (０１０２ = 0102, ㈱ = (株), half-width kana), converts hiragana to katakana and kanji
+    variants to their usual form (柴﨑 = 柴崎, 髙 = 高, 𠮷 = 吉), drops invisible characters, and unifies dashes, tildes
+    and whitespace. Small kana stay distinct from large ones. Use the key only for comparing, never for display.
     """
     key = _UNUSUAL.sub(lambda run: unicodedata.normalize("NFKC", run[0]), _ANY_UNSEEN.sub("", without_radicals(text)))
     key = unicodedata.normalize("NFKC", key.casefold())
@@ -140,16 +143,16 @@ def search_key(text: str) -> str:
 
 
 def spellings(word: str) -> set[str]:
-    """As typed, in narrow and in wide letters: for a column that has no search key."""
+    """Return the word as entered, in half-width and in full-width characters, to search a column with no search key."""
     narrow = unicodedata.normalize("NFKC", word)
     return {word, narrow, narrow.translate(_WIDE)}
 
 
 def name_key(text: str) -> str:
-    """名称の同一視: names of departments as they are compared, without blanks (区民部 収納課 = 区民部収納課)."""
+    """Return the search key of a name with all spaces removed, so that 区民部 収納課 equals 区民部収納課."""
     return search_key(text).replace(" ", "")
 
 
 def foldings() -> dict[str, str]:
-    """The single characters that `search_key` replaces, for a search that runs in the browser."""
+    """Return the single-character replacements of `search_key` as a dict, for the search that runs in the browser."""
     return {chr(code): folded for code, folded in sorted(_FOLDED.items()) if chr(code) != folded}

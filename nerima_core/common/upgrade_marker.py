@@ -1,4 +1,4 @@
-"""The file that exists from an upgrade's first change to its end, so that an interruption is noticed."""
+"""A marker file that exists from an upgrade's first change until its end, so that an interruption is noticed."""
 
 import json
 from dataclasses import asdict, dataclass
@@ -6,19 +6,22 @@ from pathlib import Path
 
 from django.conf import settings
 
-NAME = "upgrade-unfinished.json"  # in VAR_DIR, which the way back moves aside
+NAME = "upgrade-unfinished.json"  # in VAR_DIR, which a rollback moves aside
 
 
 @dataclass(frozen=True)
 class Marker:
-    """`migrations`: how many were applied when the backup was made that `way_back` restores."""
+    """The state of an unfinished upgrade.
+
+    `way_back` explains how to restore the backup, and `migrations` is how many were applied when that backup was made.
+    """
 
     stage: str
     way_back: str
     migrations: int
 
     def save(self) -> None:
-        """Whole or not at all."""
+        """Write the upgrade marker file atomically."""
         draft = _path().with_suffix(".new")
         draft.write_text(json.dumps(asdict(self), ensure_ascii=False), encoding="utf-8")
         draft.replace(_path())
@@ -31,17 +34,17 @@ class Marker:
 
 
 def read() -> Marker | None:
-    """That of an upgrade which is running or was interrupted."""
+    """Return the marker of an upgrade that is running or was interrupted, or None if there is none."""
     try:
         return Marker(**json.loads(_path().read_text(encoding="utf-8")))
     except FileNotFoundError:
         return None
-    except OSError, ValueError, TypeError:  # as after a power loss
+    except OSError, ValueError, TypeError:  # the file is damaged, as after a power loss
         return Marker("不明", "以前の版に戻す方法は、docs/guide.md にあります。", migrations=0)
 
 
 def remove() -> None:
-    """The data is this release's."""
+    """Delete the upgrade marker file, which declares that the data belongs to this release."""
     _path().unlink(missing_ok=True)
 
 

@@ -1,4 +1,4 @@
-"""What views of several applications share."""
+"""View helpers that several apps share."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -19,7 +19,7 @@ from nerima_core.common.wareki import format_date
 
 @dataclass(frozen=True)
 class AsOf:
-    """基準日 of a list (`?as_of=`): the day it shows, and what its box shows (template ui/list.html)."""
+    """A list's as-of date (基準日, `?as_of=`), with the texts for its input in ui/list.html."""
 
     day: date
     text: str
@@ -29,7 +29,10 @@ class AsOf:
 
 
 def requested_date(request: HttpRequest) -> AsOf:
-    """The day asked for; today when none is, or when what was typed is no day (then with the error)."""
+    """Return the as-of date that `?as_of=` requests.
+
+    It is today if that is missing, or invalid (then `error` is set).
+    """
     text = request.GET.get("as_of", "")
     today = timezone.localdate()
     echo_url = reverse("date_echo")
@@ -41,12 +44,15 @@ def requested_date(request: HttpRequest) -> AsOf:
 
 
 def render_form(request: HttpRequest, template: str, context: dict[str, Any], *, invalid: bool) -> HttpResponse:
-    """A page with a form: 200 when it is fresh, 422 when what was typed is refused."""
+    """Render a form page with status 422 if the input is `invalid`, else 200."""
     return render(request, template, context, status=422 if invalid else 200)
 
 
 def query_string_with(query: QueryDict, **changed: object) -> str:
-    """The query string with some parameters changed, or without them for "". The page is dropped unless it is named."""
+    """Return the query string with the given parameters changed; "" removes one.
+
+    `page` is dropped unless it is given.
+    """
     query = query.copy()
     for name, value in ({"page": ""} | changed).items():
         query.setlist(name, [] if value == "" else [str(value)])
@@ -54,14 +60,17 @@ def query_string_with(query: QueryDict, **changed: object) -> str:
 
 
 def download(content: bytes, name: str, content_type: str) -> HttpResponse:
-    """A file to be saved, which no cache keeps."""
+    """Return a response that downloads `content` as a file called `name` and forbids caching."""
     disposition = content_disposition_header(True, safe_name(name))
     headers = {"Content-Disposition": disposition, "Cache-Control": "private, no-store"}
     return HttpResponse(content, content_type=content_type, headers=headers)
 
 
 def htmx_redirect(request: HttpRequest, to: Any, **kwargs: Any) -> HttpResponse:
-    """After a step: a redirect, told to htmx in its own way (it would paste a followed 302 into the fragment)."""
+    """Return a 303 redirect, or a client-side redirect for an htmx request.
+
+    htmx would follow an ordinary redirect and swap the whole page into the fragment.
+    """
     url = resolve_url(to, **kwargs)
     if getattr(request, "htmx", False):
         return HttpResponseClientRedirect(url)
@@ -77,5 +86,5 @@ def local_url(url: str) -> str:
 
 
 def return_url(request: HttpRequest) -> str:
-    """Return the page that the query's `next` leads back to, if any."""
+    """Return the local URL in the request's `?next=`, or "" if it is missing or points to another site."""
     return local_url(request.GET.get("next", ""))

@@ -1,4 +1,4 @@
-"""件数・人数: a volume as typed, with its unit (「約20,000件」「3万世帯」), read as a count of persons is."""
+"""Parses a volume (件数・人数), a count with a unit such as 「約20,000件」 or 「3万世帯」, into its bounds."""
 
 import re
 import unicodedata
@@ -8,22 +8,25 @@ from django.core.exceptions import ValidationError
 
 from nerima_core.common import persons
 
-# 名分 (件の数え方 of the yearly report) before 名: the longer word first.
+# 名分, a unit of the annual report, comes before 名 so that the longer word matches first.
 UNITS = ("名分", "団体", "世帯", "人", "名", "件", "通", "枚", "台", "点", "冊", "社", "校", "園")
 EXAMPLES = "約20,000件、900〜1,100人、3万世帯"
-# 「年間延べ」「登録予定件数」 say over which time and of what, not how many.
+# Prefixes such as 「年間延べ」 and 「登録予定件数」 describe the period or what is counted, not the amount.
 _PREFIX = re.compile(
     r"^(?:年間|月間|延べ|のべ|登録予定件数|登録件数|(?:1日|一日|日|1か月|月|1年|年|1回|回)(?:あたり|当たり)?(?=約|\d|延べ|のべ)"
     r"|[^\d約数]{1,20}?(?=約?\d))+"
 )
-# 「（うち区外100件）」, 「／年」: a part of it, and over which time.
+# Suffixes that give a breakdown (「（うち区外100件）」) or a period (「／年」).
 _SUFFIX = re.compile(r"(?:\([^()]*\)|[/](?:年|月|日|回))+$")
 _UNIT = re.compile("|".join(UNITS))
 
 
 @dataclass(frozen=True)
 class Volume:
-    """件数・人数: the text as typed, its bounds (both inclusive; None: no bound) and the unit; 不明 has neither."""
+    """A count with its unit (件数・人数): the text as entered and its inclusive bounds.
+
+    A bound is None if there is none. "Unknown" (不明) has neither bounds nor a unit.
+    """
 
     text: str
     lowest: int | None
@@ -32,9 +35,9 @@ class Volume:
 
 
 def parse(text: str) -> Volume:
-    """A volume as people write it; different units are never mixed.
+    """Parse a count with exactly one kind of unit, such as 「約20,000件」, into its bounds and unit.
 
-    Raises persons.PersonsTextError with Japanese words.
+    Raises persons.PersonsTextError with a Japanese message.
     """
     folded = "".join(unicodedata.normalize("NFKC", text).split())
     if folded in persons.UNKNOWN:
@@ -56,7 +59,7 @@ def parse(text: str) -> Volume:
 
 
 def validate_volume(text: str) -> None:
-    """For model and form fields: a ValidationError (code `volume`) unless the text is a volume."""
+    """Raise ValidationError (code `volume`) unless the text is a valid count with a unit."""
     try:
         parse(text)
     except persons.PersonsTextError as error:

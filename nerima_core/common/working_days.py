@@ -1,6 +1,7 @@
-"""開庁日: the days on which public offices are closed, and the next one on which they are not.
+"""The working days (開庁日) and closed days of public offices.
 
-行政機関の休日に関する法律第1条第1項: Saturdays and Sundays, the public holidays (jpholiday), December 29 to January 3.
+Under 行政機関の休日に関する法律第1条第1項, offices are closed on Saturdays, Sundays, public holidays (from jpholiday),
+and December 29 to January 3.
 """
 
 from datetime import date, timedelta
@@ -11,17 +12,21 @@ _SATURDAY = 5
 
 
 def is_closed(day: date) -> bool:
-    """休日: whether public offices are closed on `day`."""
+    """Return whether public offices are closed on `day`: a weekend, a public holiday or the year-end break."""
     return day.weekday() >= _SATURDAY or _is_year_end(day) or jpholiday.is_holiday(day)
 
 
 def holiday_name(day: date) -> str:
-    """Why `day` is closed whatever its weekday: 「元日」, 「年末年始」; else empty."""
+    """Return the name of the public holiday or year-end break on `day`, such as 「元日」 or
+    「年末年始」; otherwise "".
+    """
     return jpholiday.is_holiday_name(day) or ("年末年始" if _is_year_end(day) else "")
 
 
 def is_closed_for_year_end_only(day: date) -> bool:
-    """Whether `day` would be open but for 年末年始, which a 休日条例 may set otherwise."""
+    """Return whether `day` is closed only because of the year-end break, which a local ordinance may
+    define otherwise.
+    """
     return _is_year_end(day) and day.weekday() < _SATURDAY and not jpholiday.is_holiday(day)
 
 
@@ -30,7 +35,7 @@ def _is_year_end(day: date) -> bool:
 
 
 def working_day_on_or_after(day: date) -> date:
-    """`day` itself where the offices are open, else the next day on which they are."""
+    """Return `day` if public offices are open then, else the next working day."""
     while is_closed(day):
         day += timedelta(days=1)
     return day

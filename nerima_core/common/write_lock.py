@@ -1,8 +1,10 @@
-"""Sharing SQLite's one write lock: long work gives it up between its transactions, and says so while it holds it.
+"""Helpers for sharing SQLite's single write lock.
 
-for case in in_turns(cases):
-    with named_transaction("廃棄の決定"):
-        erase(case)
+Long-running work pauses between its transactions, and publishes its name while it holds the lock:
+
+    for case in in_turns(cases):
+        with named_transaction("廃棄の決定"):
+            erase(case)
 """
 
 import fcntl
@@ -18,8 +20,8 @@ from django.db import connection, transaction
 from nerima_core.common.file_descriptors import not_inherited
 
 TURN = 0.4  # seconds of work between two pauses
-PAUSE = 0.2  # seconds; a waiting SQLite connection tries again every 0.1, and later on a busy machine
-MOST_PAUSES = 10  # in a row, so that the work also goes on in a busy hour
+PAUSE = 0.2  # seconds; a waiting SQLite connection retries every 0.1, or less often on a busy machine
+MOST_PAUSES = 10  # consecutive pauses at most, so that the work still advances in a busy hour
 _NAME_BYTES = 200
 
 
@@ -57,17 +59,20 @@ def _data_version() -> int:
 
 @contextmanager
 def named_transaction(name: str) -> Iterator[None]:
-    """Open a transaction, during which `holder` gives `name` to all processes. Everybody may read the name."""
-    # The name is taken once the lock is held, and kept through the commit, which signs the history rows.
+    """Open a transaction and, on SQLite, publish `name` as the write lock's `holder` while it lasts.
+
+    Any user may see the name.
+    """
+    # The name is published once the lock is held, and stays through the commit, which signs the history rows.
     with ExitStack() as until_committed, transaction.atomic():
         if connection.vendor == "sqlite":
-            with suppress(OSError):  # the work does not depend on its name
+            with suppress(OSError):  # the work goes ahead even if its name cannot be published
                 until_committed.enter_context(_announced(name))
         yield
 
 
 def holder() -> str:
-    """Return the name of the work that holds the write lock, or "" if it has none. This takes no query."""
+    """Return the name of the `named_transaction` that holds the write lock, or "" if there is none. Makes no query."""
     with suppress(OSError), _name_file().open("rb") as file:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -78,7 +83,10 @@ def holder() -> str:
 
 @contextmanager
 def _announced(name: str) -> Iterator[None]:
-    """The file's lock ends with the process, so killed work is never blamed."""
+    """Publish `name` as the write lock's holder during the block, in a locked file.
+
+    The file lock ends with the process, so killed work is never reported as the holder.
+    """
     _name_file().parent.mkdir(parents=True, exist_ok=True)
     descriptor = os.open(_name_file(), os.O_RDWR | os.O_CREAT, 0o600)
     try:

@@ -1,4 +1,4 @@
-"""年度 as people type it: in a cell of a table, or as `?year=` of a page."""
+"""Parses a fiscal year (年度) from a table cell or from `?year=`."""
 
 import re
 import unicodedata
@@ -15,7 +15,10 @@ _QUOTED = 20  # characters of the input that a message repeats
 
 
 def parse_year(text: str) -> int:
-    """2021 for 「2021」, 「令和3年度」, 「R3」 or 「令和3（2021）年度」. Raises ValueError with a Japanese message."""
+    """Parse a fiscal year: 2021 for 「2021」, 「令和3年度」, 「R3」 or 「令和3（2021）年度」.
+
+    Raises ValueError with a Japanese message.
+    """
     folded = "".join(unicodedata.normalize("NFKC", text).upper().split())
     both = _BOTH_CALENDARS.fullmatch(folded)
     years = {_year_of(part) for part in (both.groups() if both else [folded])}
@@ -37,14 +40,20 @@ def _year_of(text: str) -> int | None:
 
 
 class RequestedYear(NamedTuple):
-    """The year of a query string. None where there is none, or where `error` says why it cannot be shown."""
+    """The fiscal year requested in a query string.
+
+    `year` is None if none was given, or if `error` explains a problem.
+    """
 
     year: int | None = None
     error: str = ""
 
 
 def requested_year(text: str, today: date) -> RequestedYear:
-    """Any fiscal year that has begun."""
+    """Parse a requested fiscal year.
+
+    The result has an error instead if the text is invalid or the year has not begun.
+    """
     if not text.strip():
         return RequestedYear()
     try:

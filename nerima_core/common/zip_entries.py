@@ -1,4 +1,4 @@
-"""Entries of a ZIP that other users can read once it is unpacked. `ZipFile.writestr` alone gives them mode 0600."""
+"""Adds ZIP entries that other users can read after unpacking. `ZipFile.writestr` alone gives them mode 0600."""
 
 import shutil
 import stat
@@ -15,7 +15,7 @@ def add_file(archive: ZipFile, name: str, content: bytes | str) -> None:
 
 
 def copy_file(archive: ZipFile, name: str, source: IO[bytes]) -> None:
-    """Do as `add_file`, without holding the content in memory."""
+    """Stream `source` into the archive as a file with mode 0644, without loading it into memory."""
     entry = _entry(name, stat.S_IFREG | 0o644)
     entry.compress_type = archive.compression
     with archive.open(entry, "w") as target:

@@ -1,1 +1,4 @@
-"""The life of every outgoing paper: 下書き → 決裁 → 発出 → 送付, then 訂正 or 取消し."""
+"""The workflow of every outgoing document: draft (下書き), approval (決裁), issue (発出) and sending (送付).
+
+An issued document can then be corrected (訂正) or cancelled (取消し).
+"""

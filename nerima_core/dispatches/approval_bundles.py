@@ -1,4 +1,7 @@
-"""Papers that share one 決裁. Their kind says which belong together; submitting ties them to the first (`lead`)."""
+"""Helpers for bundles: documents that are approved together in one approval (決裁).
+
+The document kind decides which documents belong together. Submitting links them to the first one, the `lead`.
+"""
 
 from django.db.models import Exists, Model, OuterRef
 from django.template.loader import render_to_string
@@ -8,14 +11,17 @@ from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.dispatches.services.locks import dispatch_for_draft
 
-# A first paper whose request was withdrawn has no task that could stand for another.
+# Exclude a lead whose request was withdrawn: it has no task that could represent the other documents.
 _LEADS = Dispatch.objects.filter(status=Status.DRAFT).exclude(approval="", digest="")
-# Such a paper has no task of its own while it is at the same stage as the first one.
+# Matches a document that is at the same approval stage as its lead, and so gets no task of its own.
 FOLLOWS_LEAD = Exists(_LEADS.filter(pk=OuterRef("lead"), approval=OuterRef("approval")))
 
 
 def submitted_with(dispatch: Dispatch, row: Model) -> list[tuple[Dispatch, Model]]:
-    """Return the paper and those that were submitted with it and are still at its stage, in their order."""
+    """Return (Dispatch, document) pairs for this document and the others submitted with it, in bundle order.
+
+    Only documents that are still at the same approval stage are included.
+    """
     if dispatch.status != Status.DRAFT or not dispatch.approval:
         return [(dispatch, row)]
     kind = kinds.of(dispatch)

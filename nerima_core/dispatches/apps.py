@@ -2,7 +2,7 @@ from django.apps import AppConfig
 
 
 class DispatchesConfig(AppConfig):
-    """決裁と発出: what letters, reports and notices of all apps have in common."""
+    """The app for the approval (決裁), issue (発出) and sending of all other apps' letters, reports and notices."""
 
     name = "nerima_core.dispatches"
     verbose_name = "決裁・発出"

@@ -1,7 +1,8 @@
-"""A desk: the page of a case, with the form of its next step in place. Its papers are approved and issued there.
+"""The base class of case pages, which show the form of a case's next step inline.
 
-A step is declared once, as the `FormStep` of its route. Its own page and the desk both take its row, form and service
-from there. An app says which steps a case has, and which of them it shows in another form.
+The case's documents are also approved and issued there. A step is declared once, as the `FormStep` of its route. The
+step's own page and the case page both take the object, form and service from there. Each app defines its case's steps,
+and which of them use a different form on the case page.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
@@ -32,16 +33,18 @@ from nerima_core.web.routes import Route
 from nerima_core.web.service_views import FormStep
 from nerima_core.web.steps import Button, Step, StepLink, current_step
 
-_NAMING = ("about", "kind", "law")  # the fields of a button that say which paper it drafts
-CHANGE = "change"  # in the desk's query: a paper's form, also where the paper is ready for its 決裁 or issue
-EVENT = "event"  # in the desk's query: the URL of the form for what has ended a wait
+_NAMING = ("about", "kind", "law")  # the button fields that identify which document it drafts
+CHANGE = "change"  # query parameter: show a document's edit form, even if it is ready for approval or issue
+EVENT = "event"  # query parameter: URL of the form that records a pending event
 _MOVED_ON = "画面を開いた後に、内容または手順が変わりました。保存していません。現在の手順を確認してください。"
 
 
 class OtherAction(NamedTuple):
-    """A line of 「事情が変わったとき」: what has happened in the clerk's words, and the term for it.
+    """An action outside a case's usual steps, listed on the case page under 「事情が変わったとき」.
 
-    `when` says whether the case's progress allows it. For a route that takes a row it gives the rows, a link each.
+    `sentence` says what has happened in everyday words, and `term` is the official term. `when` takes the case's
+    progress and returns whether the action is available. For a route that takes a row it returns the rows, each of
+    which gets a link.
     """
 
     action: str
@@ -53,9 +56,12 @@ class OtherAction(NamedTuple):
 
 @dataclass
 class Desk[Paper: Any]:
-    """For one request. `may`: the user's actions on `case`; `advance_route`: where its forms post.
+    """The page of one case, with the form of its next step inline. An instance serves one HTTP request.
 
-    `parameter` of the query asks for one of the `papers`: also after its issue, with `offers_issued`.
+    may            the actions that the user may take on `case`
+    advance_route  the URL name to which the page's forms post
+    parameter      the query parameter that selects one of `papers`
+    offers_issued  whether a document always stays selected after its issue, and not only until it is sent
     """
 
     request: SignedInRequest
@@ -69,21 +75,24 @@ class Desk[Paper: Any]:
     kind: ClassVar[PaperKind]
     parameter: ClassVar[str]
     offers_issued: ClassVar[bool] = False
-    link_to: ClassVar[Any]  # gives the name and the URL of a bend's row
+    link_to: ClassVar[Any]  # returns the name and the URL for a row of an `OtherAction`
 
     def get_steps(self) -> list[Step]:
         raise NotImplementedError
 
     def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
-        """`shown`: the context of the next step's form; empty where that step keeps its button."""
+        """Return the case page's template context.
+
+        `shown` is the context of the next step's form; it is empty if that step shows only its button.
+        """
         raise NotImplementedError
 
     def form_step(self, step: Step, button: Button) -> FormStep | None:
-        """What stands in place of the next step's button."""
+        """Return the form view to show inline in place of the next step's button, or None to keep the button."""
         return None if button.post else self.step_at(button.url)
 
     def step_at(self, url: str, kind: type[FormStep] | None = None, **attributes: object) -> FormStep | None:
-        """The step of a route, or `kind` in its place; None where the route has no form."""
+        """Instantiate the `FormStep` view that serves `url`, or `kind` in its place; None if it is no FormStep."""
         route = Route.of(url)
         kind = kind or getattr(route.match.func, "view_class", None)
         if kind is None or not issubclass(kind, FormStep):
@@ -92,12 +101,12 @@ class Desk[Paper: Any]:
         return kind(request=self.request, route=route, kwargs=route.match.kwargs, **attributes)
 
     def key_of(self, button: Button) -> str:
-        """By which a POST names the step that its page showed."""
+        """Return the key that identifies a step's button, by which a POST says which step its page showed."""
         return " ".join([button.url, *(str(button.fields[name]) for name in _NAMING if name in button.fields)])
 
     @cached_property
     def query(self) -> dict[str, str]:
-        """What the form's URL carries on."""
+        """The request's query parameters, except "tab", which are passed on in the inline form's URL."""
         return {name: str(text) for name, text in self.request.GET.items() if name != "tab"}
 
     @cached_property
@@ -106,7 +115,7 @@ class Desk[Paper: Any]:
 
     @cached_property
     def waiting(self) -> list[Dispatch]:
-        """All that the user has to approve, of whichever case."""
+        """The dispatches that await this user's approval, across all cases."""
         if not rules.may(self.request.user, "approve_dispatch"):
             return []
         rows = DISPATCHES.to_approve().exclude(requested_by=self.request.user).order_by("pk")
@@ -114,7 +123,10 @@ class Desk[Paper: Any]:
         return [noted(dispatch) if dispatch.status == Status.DRAFT else dispatch for dispatch in permitted]
 
     def with_paper(self, steps: list[Step]) -> list[Step] | None:
-        """With the approval that waits for the user, or the draft that a link has led to, as the next step."""
+        """Return `steps` with a document's approval, issue or sending as the next step; None if none applies.
+
+        An approval that awaits the user takes priority. Issue and sending apply to the document that the URL selects.
+        """
         own = {(self.kind.code, one.pk): one for one in ([self.asked] if self.asked else self.papers)}
         if one := next((one for one in self.waiting if (one.kind, one.row) in own), None):
             paper, button = own[one.kind, one.row], Button("決裁", reverse("approve_dispatch", args=[one.pk]))
@@ -142,7 +154,11 @@ class Desk[Paper: Any]:
         return f"{self.case.get_absolute_url()}?{self.parameter}={paper.pk}"
 
     def _url_after(self, step: Step) -> str:
-        """An unsent paper, or a draft that was asked for, stays open for its writer; an approver goes on."""
+        """Return the case page URL to redirect to after `step`, selecting the step's document if it stays open.
+
+        For a user who may issue it, an unsent document, or a draft that the URL selected, stays open. An approver moves
+        on.
+        """
         if _is_draft(step) and self.may_issue:
             paper = self.kind.get(step.paper.pk)
             if paper.status == PaperStatus.DRAFT:
@@ -154,7 +170,7 @@ class Desk[Paper: Any]:
         return str(self.case.get_absolute_url())
 
     def _listed(self, step: Step) -> Step:
-        """The button of a later step's draft opens it here."""
+        """Return `step` for the list of steps, with its draft's button or event links pointing to this case page."""
         if step.wait and step.is_open:
             return self._with_events_in_place(step)
         if step.button and _is_draft(step):
@@ -176,7 +192,7 @@ class Desk[Paper: Any]:
         return replace(step, button=button, wait=replace(step.wait, events=events))
 
     def _with_event(self, steps: list[Step]) -> list[Step]:
-        """Put the event that the user has chosen in the place of its wait, as the next step."""
+        """Return `steps` with the pending event that the URL selects, if any, opened as the next step."""
         url = self.query.get(EVENT)
         for step in steps:
             if step.wait is None or not step.is_open:
@@ -193,11 +209,11 @@ class Desk[Paper: Any]:
 
     @property
     def is_standby(self) -> bool:
-        """There no look can be logged, and no form be saved."""
+        """Whether the database is a read-only standby, on which no access can be logged and no form can be saved."""
         return bool(getattr(connection, "is_read_only", False))
 
     def bends(self, table: Sequence[OtherAction], progress: object) -> Iterator[tuple[str, str, str]]:
-        """Sentence, term and URL of each that the user can take now."""
+        """Yield the sentence, term and URL of each `OtherAction` in `table` that the user can take now."""
         for action, sentence, term, when, query in table:
             rows = action in self.may and when(progress)
             if rows is True:
@@ -206,13 +222,17 @@ class Desk[Paper: Any]:
                 yield sentence, f"{term}（{name}）", url + query
 
     def respond(self) -> HttpResponse:
-        """303 once the step is taken, which htmx follows in place; 409 where it is no longer the next."""
+        """Render the case page, or process a POST of its inline form.
+
+        Success gives a 303, which htmx follows in place, and invalid input a 422. A stale form gives a 409 (422 for
+        htmx), or a 303 to the case page if there is no input to show again.
+        """
         request = self.request
         steps = self._with_event(self.get_steps())
         shown: dict[str, Any] | None = {}
         if (now := current_step(steps)) and now.button and now.wait is None and not self.is_standby:
             key = self.query["step"] = self.key_of(now.button)
-            with errors_to_message(request):  # a form that cannot be made must not hide the case
+            with errors_to_message(request):  # an error in building the form must not hide the case
                 is_same = request.method != "POST" or request.GET.get("step") == key
                 if is_same and (step := self._approval_step(now.button) or self.form_step(now, now.button)):
                     shown = step.new_sections.run(partial(self._work, step), lambda left: left is None)
@@ -237,7 +257,10 @@ class Desk[Paper: Any]:
         return self.request.method == "POST" and "preview" not in self.request.POST
 
     def _work(self, step: FormStep) -> dict[str, Any] | None:
-        """None once the step is taken; else its form's context, with the form as `body`."""
+        """Run the step's form: save a valid submission and return None, or else return the form's template context.
+
+        The context has the rendered form as `body`.
+        """
         step.object = step.object or step.get_object()
         try:
             step.prepare()
@@ -254,7 +277,7 @@ class Desk[Paper: Any]:
         context = step.get_context_data(form=form, stale_page=step.stale, inline=posts_to, route=step.route)
         if EVENT in self.query:
             context["wait_url"] = self.case.get_absolute_url()
-        if not self._is_final:  # what is not typed yet is no error
+        if not self._is_final:  # show no errors before the form is really submitted
             context["form"].errors.clear()
         return context | {"body": render_to_string(step.template_name, context, self.request)}
 
@@ -264,7 +287,10 @@ def _is_draft(step: Step) -> bool:
 
 
 def leading(steps: list[Step], step: Step, button: Button) -> list[Step]:
-    """With `step`, which may be a new one, as the only next step."""
+    """Return `steps` with `step`, given `button`, as the only next step; all the others become optional.
+
+    `step` is inserted if it is not in the list.
+    """
     first = replace(step, button=button, optional=False)
     led = [first if one is step else replace(one, optional=True) for one in steps]
     if step not in steps:

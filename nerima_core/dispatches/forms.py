@@ -1,4 +1,4 @@
-"""The fields of approvals and sendings."""
+"""Forms and form fields for the approval and sending of documents."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -11,9 +11,9 @@ from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.web.forms import ReasonForm, StepForm, date_field, textarea_widget
 from nerima_core.web.paper_approvals import confirmation_field
 
-ISSUING = "issuing"  # the field by which a page of issue says what it does
-PRINT = "print"  # 発出して印刷
-LEFT = "left"  # the paper went out before it was entered here
+ISSUING = "issuing"  # name of the field that gives the issue page's mode: `PRINT` or `LEFT`
+PRINT = "print"  # issue and print (発出して印刷)
+LEFT = "left"  # record a document that was already sent
 
 
 def _way_cards(ways: Sequence[str], label: str) -> forms.ChoiceField:
@@ -26,26 +26,26 @@ def _way_cards(ways: Sequence[str], label: str) -> forms.ChoiceField:
 
 
 def _tracking(ways: Sequence[str]) -> dict[str, forms.Field]:
-    widget = forms.TextInput(attrs={"placeholder": " "})  # by which the style sheet knows an empty one
+    widget = forms.TextInput(attrs={"placeholder": " "})  # lets the stylesheet detect an empty field
     field = forms.CharField(label="追跡番号", max_length=40, required=False, widget=widget)
     return {"tracking_number": field} if Way.REGISTERED in ways else {}
 
 
 def approval_fields(*, required: bool, help_text: str = "") -> dict[str, forms.Field]:
-    """Of a decision that was made elsewhere."""
+    """Return the form fields for the date and the approver of an approval that was given outside the application."""
     approver = forms.CharField(label="決裁者", max_length=100, required=required, help_text="職名を入力します。")
     day = date_field("決裁日", required=required, help_text=help_text)
     return {"approved_on": day, "is_day_confirmed": confirmation_field(), "approver": approver}
 
 
 def left_fields(ways: Sequence[str]) -> dict[str, forms.Field]:
-    """Return the questions about a paper that has already left."""
+    """Return the form fields for a document that was already sent: date, method and, if it applies, tracking number."""
     day = date_field("送付した日", help_text="書類の日付も、この日になります。")
     return {"sent_on": day, "means": _way_cards(ways, "送付の方法"), **_tracking(ways)}
 
 
 def take_particulars(given: dict[str, Any]) -> IssueDetails:
-    """Remove those fields from a form's cleaned data."""
+    """Pop the sending and approval values from a form's cleaned data, and return them as `IssueDetails`."""
     return IssueDetails(
         sent_on=given.pop("sent_on", None),
         way=given.pop("means", ""),
@@ -57,7 +57,7 @@ def take_particulars(given: dict[str, Any]) -> IssueDetails:
 
 
 class DecisionForm(StepForm):
-    """決裁 and 差戻し share one page."""
+    """The approver's form, used both to approve (決裁) a document and to return (差戻し) it to its drafter."""
 
     reason = forms.CharField(label="コメント", required=False, widget=textarea_widget(4), validators=[reason_text])
     seen = forms.CharField(widget=forms.HiddenInput)
@@ -65,7 +65,7 @@ class DecisionForm(StepForm):
 
 
 class SendingForm(StepForm):
-    """送付の登録."""
+    """The form that records when and how a document was sent (送付の登録)."""
 
     def __init__(self, *args: Any, ways: Sequence[str], asks: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -78,13 +78,13 @@ class SendingForm(StepForm):
 
 
 class ReturnForm(StepForm):
-    """返戻の登録."""
+    """The form that records the date on which a document came back undelivered (返戻)."""
 
     returned_on = date_field("返戻日")
 
 
 class CancelSentForm(ReasonForm):
-    """取消し of a paper that is recorded as sent."""
+    """The form that cancels (取消し) a document that is recorded as sent."""
 
     is_false_entry = forms.BooleanField(
         label="この書類は、実際には送付していない（誤って登録した）",
@@ -94,7 +94,7 @@ class CancelSentForm(ReasonForm):
 
 
 class RecordApprovalForm(StepForm):
-    """決裁の記録."""
+    """The form that records an approval (決裁) that was given outside the application."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -102,5 +102,5 @@ class RecordApprovalForm(StepForm):
 
     @staticmethod
     def of(dispatch: Dispatch) -> dict[str, Any]:
-        """What was recorded."""
+        """Return the form's initial data: the approval date and approver that are recorded on `dispatch`."""
         return {"approved_on": dispatch.approved_on, "approver": dispatch.recorded_approver}

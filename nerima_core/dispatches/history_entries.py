@@ -1,4 +1,4 @@
-"""The approvals and sendings of papers, as entries for the history of their case."""
+"""Turns the approvals and sendings of documents into entries for their case's history."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -9,12 +9,15 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.organization.permissions.dispatches import DISPATCHES
 
-# The other fields repeat the paper, or are snapshots and digests.
+# The other fields duplicate the document, or are snapshots and digests.
 _SHOWN_FIELDS = ("approval", "approved_on", "approved_by", "recorded_approver", "sent_on", "way")
 
 
 def dispatch_entries(kind: str, names: Mapping[int, str], user: User) -> list[changes.HistoryEntry]:
-    """Return those that the user may read, the newest first. `names` has the papers' names by their keys."""
+    """Return the history entries of the documents' approvals and sendings that the user may read, newest first.
+
+    `names` maps each document's key to its display name.
+    """
     dispatches = rules.permitted(Dispatch.objects.filter(kind=kind, row__in=list(names)), user, "view_dispatch")
     labels = {str(field.verbose_name) for field in Dispatch._meta.fields if field.name in _SHOWN_FIELDS}
     entries = []

@@ -1,4 +1,7 @@
-"""What an app tells this package about one kind of outgoing paper. It registers its kinds in `AppConfig.ready`."""
+"""Defines `PaperKind`, through which an app plugs one kind of outgoing document into this workflow.
+
+Each app registers its kinds in `AppConfig.ready`.
+"""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -16,12 +19,15 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import User
 from nerima_core.printing import sheets
 
-Options = Mapping[str, Any]  # what is typed on the page of issue and printed on the paper, as JSON
+Options = Mapping[str, Any]  # JSON values that are entered on the issue page and printed on the document
 
 
 @dataclass(frozen=True)
 class Description:
-    """A paper as the register lists it. `title` names no person; with a `key`, typed texts are encrypted."""
+    """The details of a document that the register of issued documents (発出簿) lists.
+
+    `title` must not name a person. With a `key`, the texts that users enter are stored encrypted.
+    """
 
     title: str
     organ: str
@@ -34,10 +40,10 @@ class Description:
 
 @dataclass(frozen=True)
 class LayoutUse:
-    """How a paper is made from its layout, which is that of `day`.
+    """The layout that applies to a document on `day`, with callables for finding the input that it leaves out.
 
-    entered  returns what was entered, as texts in any nesting of lists and mappings
-    render   returns the paper's plain text with the given layout
+    entered  returns the user's input, as texts in any nesting of lists and mappings
+    render   returns the document's plain text when rendered with the given layout
     """
 
     layout: sheets.Layout
@@ -47,17 +53,18 @@ class LayoutUse:
 
 
 class PaperKind:
-    """One kind of paper.
+    """The base class for one kind of outgoing document, with the hooks that the approval and sending workflow calls.
 
-    action       the rule and the route of its issue; `route` is that of its own page
-    read_action  who may open that page
-    ways         how it is sent, the usual way first; none for what is published, and not in the register
-    print_route  that of its PDF
-    refresh_action     the rule of the button that takes the new facts
-    blank_number_note  what a blank 文書番号 does; with it, the step that ends the draft asks for the number
-    is_dated_at_issue  whether it has `set_day`
-    is_resent_as_new   whether a paper that came back is drafted again, because it bears an address and periods
-    subject_models     the tables whose writes can leave a draft without its subject (`orphans`)
+    action       the permission rule and URL name for issuing a document
+    route        the URL name of the document's own page
+    read_action  the permission that is needed to open that page
+    ways         the sending methods, the usual one first; empty for a published document, which the register omits
+    print_route  the URL name of the document's PDF
+    refresh_action     the permission rule of the button that updates a draft with the current facts
+    blank_number_note  help text on leaving the document number (文書番号) blank; if set, the issue step asks for it
+    is_dated_at_issue  whether the document is dated when issued; if so, the kind implements `set_day`
+    is_resent_as_new   whether an undelivered document is drafted again, because it states an address and periods
+    subject_models     the models whose writes can leave a draft without its subject (see `orphans`)
     """
 
     code: str
@@ -67,9 +74,9 @@ class PaperKind:
     route: str
     read_action: str
     print_route = ""
-    has_harmless_title = False  # True declares that its title never has typed text, so mail may show it
-    issue_label = "発出"  # the home's button once it is approved
-    case_model: type[Model] | None = None  # to which `Dispatch.case` leads
+    has_harmless_title = False  # True promises that titles never contain user input, so emails may show them
+    issue_label = "発出"  # label of the home page's button for an approved draft
+    case_model: type[Model] | None = None  # the model whose key `Dispatch.case` stores
     desk = OFFICE
     ways: Sequence[str] = ()
     can_be_corrected = False
@@ -83,213 +90,255 @@ class PaperKind:
         return "監査の担当者" if self.desk == AUDIT else "課長"
 
     def key_of(self, row: Any) -> int:
-        """What `Dispatch.row` holds."""
+        """Return the key under which `Dispatch.row` stores this document; by default its primary key."""
         return int(row.pk)
 
     def get(self, key: int) -> Any:
-        """The paper."""
+        """Fetch the document whose key, as stored in `Dispatch.row`, is `key`."""
         return self.model.objects.get(pk=key)
 
     def lock(self, key: int) -> Any:
-        """The paper, under the lock that its own services take."""
+        """Fetch the document with this key, taking the same database lock as the document's own services."""
         return self.model.objects.select_for_update().get(pk=key)
 
     def url(self, dispatch: Dispatch, route: str = "") -> str:
-        """Of its own page, or of `route`."""
+        """Return the URL of the document's own page, or of the URL name `route` for that document."""
         return reverse(route or self.route, args=[*filter(None, [dispatch.case]), dispatch.row])
 
     def issue_url(self, dispatch: Dispatch) -> str:
-        """Where it is issued."""
+        """Return the URL of the page on which the document is issued."""
         return self.url(dispatch, self.action)
 
     def pdf_url(self, dispatch: Dispatch) -> str:
-        """Return the URL of its PDF; empty for a kind without one."""
+        """Return the URL of the document's PDF, or "" if this kind has none."""
         return self.url(dispatch, self.print_route) if self.print_route else ""
 
     def case_of(self, dispatch: Dispatch) -> tuple[type[Model], int]:
-        """Return the model and the key of the case under which the home lists it."""
+        """Return the model and key of the case under which the home page lists the document.
+
+        A document without a case is listed under its own model and key.
+        """
         if self.case_model and dispatch.case:
             return self.case_model, dispatch.case
         return self.model, dispatch.row
 
     def desk_url(self, dispatch: Dispatch) -> str:
-        """Where its case has one page on which it is approved and issued; else empty."""
+        """Return the URL of the case page on which the document is approved and issued, or "" if there is none."""
         return ""
 
     def describe(self, row: Any, options: Options) -> Description:
-        """For the register."""
+        """Return the document's title, organ, date and number for the register of issued documents."""
         raise NotImplementedError
 
     def with_typed_number(self) -> Q:
-        """Match its dispatches, but those whose 文書番号 the application gave."""
+        """Return a Q for this kind's dispatches, except those with an automatic document number (文書番号)."""
         return Q(kind=self.code)
 
     def notice_name(self, dispatch: Dispatch) -> str:
-        """Return what a notice calls the paper. The name leaves by mail, and outlives the case."""
+        """Return the name by which notifications refer to the document: its title if harmless, else the kind's label.
+
+        The name is sent by email and outlives the case.
+        """
         return dispatch.title[:150] if self.has_harmless_title else self.label
 
     def page(self, row: Any, options: Options) -> str:
-        """The finished page as HTML. An approval holds as long as this stays the same."""
+        """Return the finished document as HTML. An approval stays valid only while this output stays the same."""
         raise NotImplementedError
 
     def facts(self, row: Any) -> Sequence[Fact]:
-        """What a draft would be made from now, the addressee first; nothing that follows its own date."""
+        """Return the current facts from which this draft would be made, the addressee first.
+
+        Leave out anything that depends on the draft's own date.
+        """
         return ()
 
     def changes(self, row: Any, dispatch: Dispatch) -> list[ChangedFact]:
-        """Of a draft. A kind that stores the snapshot in its own row overrides this and `refresh_url`."""
+        """Return the facts that have changed since the draft was made.
+
+        A kind that stores the snapshot of facts in its own row overrides this and `refresh_url`.
+        """
         return changes(dispatch.made_from, self.facts(row), dispatch.key) if dispatch.made_from else []
 
     def changes_since_issue(self, row: Any) -> list[ChangedFact]:
-        """Of an issued paper: what speaks against sending it now."""
+        """Return the facts that have changed since the document was issued, and that argue against sending it now."""
         return []
 
     def take_facts(self, row: Any, on: date, actor: Actor) -> None:
-        """Save the present facts into the locked draft, and keep what a person wrote."""
+        """Update and save the locked draft with the current facts, keeping the text that a person wrote."""
 
     def refresh_url(self, row: Model, dispatch: Dispatch) -> str:
-        """The target of the button that takes the new facts."""
+        """Return the URL to which the button posts that updates the draft with the current facts."""
         return reverse(self.refresh_action, args=[dispatch.pk])
 
     def may_move_day(self, row: Any) -> bool:
-        """Say whether this draft may get another date when it is issued."""
+        """Return whether this draft's date may be changed when it is issued."""
         return self.is_dated_at_issue
 
     def set_day(self, row: Any, day: date) -> None:
-        """Date a draft, with the days counted from its date; unsaved. Raise where it cannot bear `day`."""
+        """Set the draft's date to `day`, and recompute the dates that depend on it. Does not save.
+
+        Raise DomainError or ValidationError if the draft cannot have that date.
+        """
         raise NotImplementedError
 
     def dated_page(self, row: Any, options: Options) -> str:
-        """Return the page of a draft after `set_day`, with whatever else its issue takes from that date."""
+        """Return the draft's HTML after `set_day`, including anything else that issuing derives from that date."""
         return self.page(row, options)
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
-        """Raise what would keep `actor` from issuing it, the approval apart."""
+        """Raise an error if anything other than a missing approval prevents `actor` from issuing the document."""
         raise NotImplementedError
 
     def bundle(self, row: Any) -> Sequence[Any]:
-        """Return the drafts that may share its 決裁, itself included, in the order in which they take effect."""
+        """Return the drafts that may share one approval (決裁), including `row`, in order of taking effect."""
         return [row]
 
     def to_submit(self, row: Any) -> Sequence[Any]:
-        """Return those of the bundle that a request for its approval would include now."""
+        """Return the drafts that an approval request for `row` would include now; by default only `row`."""
         return [row]
 
     def issued_lead(self, row: Any) -> Dispatch | None:
-        """Return the issued paper beside which this draft was approved elsewhere."""
+        """Return the Dispatch of the issued document that was approved together with this draft, or None.
+
+        The issue page copies that document's recorded approval into its form.
+        """
         return None
 
     def held_back(self) -> QuerySet:
-        """Return the issued papers that nobody has to send, because they are served in another way."""
+        """Return the issued documents that get no "send" task, e.g. because they are delivered in another way."""
         return self.model.objects.none()
 
     def note_look(self, row: Any, actor: Actor) -> None:
-        """Log that its approver reads it, where it names a person."""
+        """Log that the approver viewed the document, if it names a person. The default does nothing."""
 
     def cautions(self, row: Any) -> Iterable[str]:
-        """What its approver should know, a sentence each."""
+        """Return warnings about the document for its approver, one sentence each."""
         return ()
 
     def layout_use(self, row: Any, options: Options) -> LayoutUse | None:
-        """Return how a draft is made from its layout, so that `omissions` finds what an edited one leaves out."""
+        """Return the draft's layout and input, from which `layout_omissions` finds what an edited layout leaves out.
+
+        None skips that check.
+        """
         raise NotImplementedError
 
     def drafters(self, row: Any) -> set[int]:
-        """The users who have written it."""
+        """Return the primary keys of the users who created or edited the document."""
         return set(self.model.history.filter(id=row.pk).values_list("history_user_id", flat=True))
 
     def why_not_approver(self, row: Any, approver: User | str, on: date) -> str:
-        """A sentence where this user, or whom this typed text names, must not approve it."""
+        """Return the reason why `approver` must not approve the document, or "" if there is none.
+
+        `approver` is a user, or the text that was entered for an approval given outside the application.
+        """
         return ""
 
     def case_began_on(self, row: Any) -> date:
-        """No approval of it can be older. It is the day of an event, never that on which a row was typed."""
+        """Return the earliest date on which the document can have been approved or sent.
+
+        This is the date of a real event in the case, never the date on which a row was entered.
+        """
         return date.min
 
     def may_go_first(self, row: Any) -> bool:
-        """Whether it may be approved after its issue."""
+        """Return whether the document may be issued first and approved afterwards."""
         return False
 
     def ways_of(self, row: Any) -> Sequence[str]:
-        """`ways`, where they depend on the paper."""
+        """Return the sending methods for this document. Override this if they vary; the default is `ways`."""
         return self.ways
 
     def follow_approval(self, row: Model, dispatch: Dispatch, on: date, actor: Actor) -> bool:
-        """Bring its case in line with `dispatch.approved_on`, which a return has emptied. Whether that redated it."""
+        """Update the document's case to match `dispatch.approved_on`; return whether that changed the document's date.
+
+        `approved_on` is None after the approver has returned the document.
+        """
         return False
 
     def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
-        """Bring its case in line with `dispatch.counts_from`, which was `before`; raise where it cannot be."""
+        """Update the document's case after the effective sending date changed from `before` to `dispatch.counts_from`.
+
+        Raise an error if the case does not allow the change.
+        """
 
     def follow_cancellation(self, dispatch: Dispatch, on: date, actor: Actor) -> None:
-        """Bring its case in line with its cancellation, whether it was sent or not."""
+        """Update the document's case after the document was cancelled, whether or not it had been sent."""
 
     def sending_note(self, row: Any, dispatch: Dispatch) -> str:
-        """Return what else recording its sending does, in sentences."""
+        """Return sentences that tell the user what else happens when the document's sending is recorded."""
         return ""
 
     def sending_cautions(self, row: Any) -> list[str]:
-        """Return the warnings to show before an issued paper is first sent."""
+        """Return the warnings to show before an issued document is first sent."""
         return []
 
     def sending_questions(self, row: Any, on: date) -> dict[str, Field]:
-        """Return what its case asks when the sending is first entered."""
+        """Return extra form fields, by name, to show when the document's sending is first recorded."""
         return {}
 
     def take_sending_answers(self, row: Any, answers: Mapping[str, Any], on: date, actor: Actor) -> str:
-        """Act on them once the sending is recorded, and return a sentence that says what was done."""
+        """Apply the answers to `sending_questions` after the sending is recorded; return a message on what was done."""
         return ""
 
     def url_after_sending(self, row: Any) -> str:
-        """Return where its first sending leads on to; empty for the page from which the user came."""
+        """Return the URL to redirect to after the document's first sending, or "" to go back to the previous page."""
         return ""
 
     def revocation_note(self, row: Any) -> str:
-        """Return what stays when its sending is revoked or it is cancelled, in sentences."""
+        """Return a note for the user on what stays in effect if the sending is revoked or the document cancelled."""
         return ""
 
     def resends_as_new(self, row: Any) -> bool:
-        """`is_resent_as_new`, where it depends on the paper."""
+        """Return whether this document must be drafted again after it comes back undelivered.
+
+        The default is `is_resent_as_new`.
+        """
         return self.is_resent_as_new
 
     def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
-        """A new draft with the words of `row`, beginning with `sentence`."""
+        """Create and return a new draft that copies the text of `row` and begins with `sentence`."""
         raise NotImplementedError
 
     def marks(self, keys: Collection[int]) -> dict[int, str]:
-        """Of these papers, those whose ground was cancelled, each with the words that say so. One query."""
+        """Return a warning label, by key, for each of these documents whose basis (such as a decision) was cancelled.
+
+        Implementations should use a single query.
+        """
         return {}
 
     def orphans(self, written: Sequence[Any] | None) -> list[int]:
-        """The keys of the drafts whose subject is gone: all, or those about the `written` rows of `subject_models`."""
+        """Return the keys of the drafts whose subject no longer exists or applies.
+
+        `written` limits the search to drafts about those rows of `subject_models`; None checks all drafts.
+        """
         return []
 
     def issued_rows(self) -> QuerySet:
-        """All that have gone out, each with its `issued_on`."""
+        """Return all issued documents of this kind. Each must have an `issued_on` attribute."""
         return self.model.objects.filter(status="issued")
 
 
 def finished_page(code: str, row: Any, day: date) -> str:
-    """The sheet `code` of a row, without the mark of a draft."""
+    """Render the sheet `code` for `row` as HTML, in the layout for `day` and without the "draft" mark."""
     sheet = sheets.get(code)
     return sheets.render_fragment(sheet, {**sheet.values(row), "mark": ""}, sheets.layout_for(sheet, row, today=day))
 
 
 def register(*kinds: PaperKind) -> None:
-    """Make them known by their codes, which are stored."""
+    """Register document kinds under their codes, which `Dispatch.kind` stores."""
     REGISTERED_KINDS.update({kind.code: kind for kind in kinds})
 
 
 def get(code: str) -> PaperKind:
-    """Raises KeyError."""
+    """Return the registered document kind with this code. Raises KeyError for an unknown code."""
     return cast(PaperKind, REGISTERED_KINDS[code])
 
 
 def of(dispatch: Dispatch) -> PaperKind:
-    """Return the kind of the paper that `dispatch` belongs to."""
+    """Return the kind of the document that `dispatch` belongs to."""
     return get(dispatch.kind)
 
 
 def every() -> list[PaperKind]:
-    """In the order of their apps."""
+    """Return all registered document kinds, in the order in which their apps registered them."""
     return [get(code) for code in REGISTERED_KINDS]

@@ -1,6 +1,7 @@
-"""What an edited layout leaves out of a paper: the entered texts that the default layout would print.
+"""Finds entered texts that a document omits because its layout was edited, although the default layout prints them.
 
-A kind of paper gives a `LayoutUse`. Nothing is drawn while its layout has all the default's sections and placeholders.
+Each document kind supplies a `LayoutUse`. Nothing is rendered as long as the layout has all of the default's sections
+and placeholders.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -26,7 +27,7 @@ _MOST_QUOTED = 5
 
 
 def sheet_use(layout: Layout, day: date, read_values: Callable[[], Values]) -> LayoutUse:
-    """Return the use of a paper that is printed straight from a sheet's values."""
+    """Build the `LayoutUse` for a document that is rendered directly from a sheet's values."""
     values = cache(read_values)
     sheet = sheets.for_layout(layout["code"])
     return LayoutUse(layout, day, values, lambda other: plain_text(sheets.render_fragment(sheet, values(), other)))
@@ -37,7 +38,10 @@ def plain_text(page: str) -> str:
 
 
 def warnings_of(kind: PaperKind, row: Model, options: Options) -> list[str]:
-    """Return the warning for a draft's writer and approver, if it needs one. The caller has logged the look."""
+    """Return a warning that quotes the input which the draft's edited layout omits, or [] if nothing is omitted.
+
+    The warning is for the drafter and the approver. The caller must already have logged the access.
+    """
     texts = left_out(kind, row, options)
     if not texts:
         return []
@@ -48,7 +52,10 @@ def warnings_of(kind: PaperKind, row: Model, options: Options) -> list[str]:
 
 
 def warn_sender(request: HttpRequest, kind: PaperKind, row: Model, options: Options) -> None:
-    """Warn after a 決裁依頼 whose page lacked the texts. A message is kept in a cookie, so it quotes none."""
+    """Add a warning message after an approval request (決裁依頼) if the edited layout omits entered text.
+
+    The message does not quote that text, because messages are stored in a cookie.
+    """
     if left_out(kind, row, options):
         messages.warning(
             request, "様式が編集されているため、書類に記載されない入力があります。発出のページで確認してください。"
@@ -61,10 +68,10 @@ def quoted(texts: list[str]) -> str:
 
 
 def left_out(kind: PaperKind, row: Model, options: Options) -> list[str]:
-    """Return the lines that the layout drops, without those that the writer has put in by hand."""
+    """Return the entered lines that the edited layout omits, except those that the drafter has added by hand."""
     try:
         return _left_out(kind, row, options)
-    except NoLayout, BrokenLayout:  # these refuse the paper with their own message
+    except NoLayout, BrokenLayout:  # these errors block the document elsewhere, with their own message
         return []
 
 
@@ -91,14 +98,17 @@ def lines_in(value: object) -> Iterator[str]:
 
 
 def _default_of(use: LayoutUse) -> Layout | None:
-    """A letter that the office has added has no default."""
+    """Return the default layout that was valid on `use.day`, or None, as for a letter type that the office added."""
     code = use.layout["code"]
     seeds = [] if is_own_letter(code) else seeds_of(code)
     return next((seed for seed in seeds if (seed["valid_from"] or date.min) <= use.day), None)
 
 
 def _structure(layout: Layout) -> set[tuple[layout_parts.Path, object]]:
-    """Placeholders count line by line, because a letter drops a whole line where one of them is empty."""
+    """Return the layout's structure as a set of (path, placeholders or non-text value), for comparing layouts.
+
+    Placeholders are grouped by line, because a letter drops a whole line if one of its placeholders is empty.
+    """
     found: set[tuple[layout_parts.Path, object]] = set()
     for path, value in layout_parts.leaves(layout):
         if isinstance(value, str):

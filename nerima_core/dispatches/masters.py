@@ -1,4 +1,4 @@
-"""The setting of approval."""
+"""Registers the approval policy as a setting on the master data pages (マスタ管理)."""
 
 from nerima_core.administration.master_data.registry import Group, Master, Occasion, register
 from nerima_core.dispatches.models import ApprovalPolicy

@@ -1,4 +1,4 @@
-"""The municipality's way of approving, and one row for the approval, issue and sending of each paper."""
+"""Models for the municipality's approval policy, and for each document's approval, issue and sending (`Dispatch`)."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -18,7 +18,7 @@ from nerima_core.history.optional_encryption import SealableCharField, SealableR
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 
-# The values of `PaperKind.desk`: whose approval a kind of paper needs.
+# The values of `PaperKind.desk`, which says whose approval a kind of document needs.
 OFFICE = "office"
 COUNCIL = "council"
 AUDIT = "audit"
@@ -32,11 +32,11 @@ class RegisteredKind(Protocol):
     def url(self, dispatch: Dispatch) -> str: ...
 
 
-REGISTERED_KINDS: dict[str, RegisteredKind] = {}  # `dispatches.kinds.register` fills it, by code
+REGISTERED_KINDS: dict[str, RegisteredKind] = {}  # kind code → kind; filled by `dispatches.kinds.register`
 
 
 class Mode(models.TextChoices):
-    """決裁の方法."""
+    """The approval modes (決裁の方法): approve in this application, record an outside approval, or track none."""
 
     IN_APPLICATION = "in_application", "このシステムで決裁する"
     RECORDED = "recorded", "紙や文書管理システムで決裁し、決裁日と決裁者を記録する"
@@ -44,7 +44,10 @@ class Mode(models.TextChoices):
 
 
 class ApprovalPolicy(TrackedModel):
-    """決裁の方法. An upgrade leaves a row without a `mode`, which is the office's task to choose one."""
+    """The municipality's choice of approval mode (決裁の方法), stored as a single row.
+
+    An upgrade creates the row with an empty `mode`, which gives the office a task to choose one.
+    """
 
     only = models.BooleanField(default=True, unique=True, editable=False)
     mode = models.CharField(
@@ -64,14 +67,17 @@ class ApprovalPolicy(TrackedModel):
 
 @request_cached
 def approval_mode() -> Mode:
-    """None until the municipality has chosen. The only officer has nobody to approve in the application."""
+    """Return the municipality's approval mode, which is `Mode.NONE` until one has been chosen.
+
+    A municipality with a single officer always gets `Mode.RECORDED`, because no other user could approve.
+    """
     if municipality.last_read().has_one_officer:
         return Mode.RECORDED
     return Mode(ApprovalPolicy.objects.values_list("mode", flat=True).first() or Mode.NONE)
 
 
 class Status(models.TextChoices):
-    """How far a paper has come."""
+    """The status of an outgoing document: draft, dropped, issued but unsent, sent, replaced or cancelled."""
 
     DRAFT = "draft", "下書き"
     DROPPED = "dropped", "取りやめ"
@@ -82,7 +88,10 @@ class Status(models.TextChoices):
 
 
 class Approval(models.TextChoices):
-    """決裁の状態; empty where none was asked for, or an edit has voided it."""
+    """The state of a document's approval (決裁).
+
+    `Dispatch.approval` is empty if no approval was requested, or if an edit has voided it.
+    """
 
     REQUESTED = "requested", "決裁待ち"
     RETURNED = "returned", "差戻し"
@@ -92,7 +101,7 @@ class Approval(models.TextChoices):
 
 
 class Way(models.TextChoices):
-    """送付の方法."""
+    """The methods of sending a document (送付の方法), such as post, email or hand delivery."""
 
     LETTER = "letter", "郵送"
     REGISTERED = "registered", "簡易書留"
@@ -110,7 +119,7 @@ class Way(models.TextChoices):
 POSTAL_WAYS = {way.value: way.label for way in (Way.LETTER, Way.REGISTERED, Way.RESTRICTED)}
 IN_FORCE = (Status.ISSUED, Status.SENT)
 OUT = (*IN_FORCE, Status.REPLACED, Status.CANCELLED)
-# The stage of a paper that came back (返戻). Its status is ISSUED again, so it counts as unsent everywhere.
+# The stage of a document that came back undelivered (返戻). Its status is ISSUED again, so it counts as unsent.
 UNDELIVERED = "undelivered"
 IS_UNDELIVERED = Q(status=Status.ISSUED) & ~Q(returns=[])
 SUBMITTED = (Approval.REQUESTED, Approval.APPROVED)
@@ -120,23 +129,27 @@ HAS_LAPSED = Q(status=Status.DRAFT, approval="") & ~Q(digest="")
 
 
 class DispatchQuerySet(TrackedQuerySet):
-    """Reads of dispatches."""
-
     def of(self, kind: str, row: Any) -> Self:
-        """The newest first: a 開催通知 and minutes can go out several times."""
+        """Filter to the dispatches of one document, newest first.
+
+        There can be several, because a meeting notice (開催通知) and minutes can be issued more than once.
+        """
         return self.filter(kind=kind, row=row).order_by("-pk")
 
     def submitted(self) -> Self:
-        """The drafts that await or have their approval, but those of erased cases."""
+        """Filter to the drafts whose approval is requested or given, excluding those of erased cases."""
         return self.filter(status=Status.DRAFT, approval__in=SUBMITTED, key__erased_at=None)
 
     def to_approve(self) -> Self:
-        """What waits for its approver, also a 速報 that went first."""
+        """Filter to the dispatches that await approval, including any issued first, such as a prompt report (速報)."""
         return self.filter(approval=Approval.REQUESTED, status__in=(Status.DRAFT, *IN_FORCE))
 
 
 class Dispatch(DepartmentScoped, SealableRow):
-    """決裁・発出の記録 of the paper `row` of a `kind`. What people type about a personal paper is under its key."""
+    """The record of the approval, issue and sending (決裁・発出の記録) of one document, identified by `kind` and `row`.
+
+    If the document is about a person, the texts that users enter here are encrypted with the case's key.
+    """
 
     kind = models.CharField("種類", max_length=20)
     row = models.PositiveBigIntegerField("書類の番号")
@@ -147,9 +160,9 @@ class Dispatch(DepartmentScoped, SealableRow):
     paper_day = models.DateField("書類の日付")
     number = models.CharField("文書番号", max_length=60, blank=True)
     private_number = SealableCharField("文書番号（暗号化）", max_length=60, blank=True)
-    # What the page of issue adds to the paper, or leaves for the day of sending. Nothing personal.
+    # Input from the issue page that is printed on the document or needed when it is sent. Never personal data.
     options = models.JSONField("発出時の入力", default=dict, blank=True)
-    # A history.facts.Snapshot; of a paper with a key, digests under that key.
+    # A `history.fact_snapshots.Snapshot` of the draft's facts. If the document has a key, it contains keyed digests.
     made_from = models.JSONField("作成時の内容", default=dict, blank=True, editable=False)
 
     approval = models.CharField("決裁", max_length=10, choices=Approval, blank=True)
@@ -164,7 +177,7 @@ class Dispatch(DepartmentScoped, SealableRow):
     )
     digest = models.CharField("決裁の対象のハッシュ値", max_length=128, blank=True)
     approved_on = models.DateField("決裁日", null=True, blank=True)
-    # Of a recorded approval that was typed on a later day than its own.
+    # The day on which a recorded approval was entered, if that was later than the approval date.
     approval_typed_on = models.DateField("決裁を事後入力した日", null=True, blank=True, editable=False)
     approved_by = models.CharField("決裁者", max_length=300, blank=True)
     recorded_approver = SealableCharField("決裁者（記録）", max_length=100, blank=True)
@@ -174,7 +187,7 @@ class Dispatch(DepartmentScoped, SealableRow):
     sent_on = models.DateField("送付日", null=True, blank=True)
     way = models.CharField("送付の方法", max_length=10, choices=Way, blank=True)
     tracking_number = SealableCharField("追跡番号", max_length=40, blank=True, default="")
-    # Each posting that came back, the oldest first: `sent_on`, `way` and `returned_on`.
+    # Each sending that came back undelivered, oldest first, with `sent_on`, `way` and `returned_on`.
     returns = models.JSONField("返戻", default=list, blank=True, editable=False)
     replaces = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="corrections", verbose_name="訂正する書類"
@@ -208,52 +221,58 @@ class Dispatch(DepartmentScoped, SealableRow):
         return self.title
 
     def get_absolute_url(self) -> str:
-        """The paper's own page."""
+        """Return the URL of the document's own page."""
         return REGISTERED_KINDS[self.kind].url(self)
 
     @property
     def sealing_key(self) -> CaseKey | None:
-        """A row without typed texts needs no key, so it can be written after the erasure of its case."""
+        """The case key that encrypts this row's texts, or None if the row has no key or nothing to encrypt.
+
+        A row without such texts can thus still be saved after its case has been erased.
+        """
         return self.key if self.key_id and (self.sealed or any(map(vars(self).get, self._sealable()))) else None
 
     @property
     def shown_number(self) -> str:
-        """文書番号, wherever it is stored."""
+        """The document number (文書番号), from the plain field or else the encrypted one."""
         return self.number or self.private_number
 
     @property
     def approver(self) -> str:
-        """決裁者, however it was approved."""
+        """The approver (決裁者), whether the approval was given in the application or recorded from elsewhere."""
         return self.approved_by or self.recorded_approver
 
     @property
     def citation(self) -> str:
-        """「令和6年7月1日付け6総第1号」: how another paper names this one."""
+        """The date and number by which another document cites this one, as in 「令和6年7月1日付け6総第1号」."""
         return f"{format_date(self.paper_day)}付け{self.shown_number}"
 
     @property
     def counts_from(self) -> date | None:
-        """The day since which what it tells counts as told."""
+        """The date from which the document counts as sent; None if it is unsent or was cancelled."""
         return None if self.status == Status.CANCELLED else self.sent_on
 
     @property
     def returned_days(self) -> list[tuple[date, date]]:
-        """Of each posting that came back, the day on which it left and that of its return."""
+        """The (date sent, date returned) pair of each sending that came back undelivered."""
         return [(date.fromisoformat(one["sent_on"]), date.fromisoformat(one["returned_on"])) for one in self.returns]
 
     @property
     def return_note(self) -> str:
-        """The same in words."""
+        """A Japanese text that lists the dates on which the document was sent and came back undelivered."""
         return "、".join(f"{format_date(out)}送付、{format_date(back)}返戻" for out, back in self.returned_days)
 
     @property
     def is_returned(self) -> bool:
-        """Whether its last posting came back, also if another paper has replaced it since."""
+        """Whether the document's latest sending came back undelivered, even if it has since been replaced."""
         return bool(self.returns) and self.sent_on is None
 
     @property
     def stage(self) -> str:
-        """The approval of a draft, else the status, or UNDELIVERED or LAPSED."""
+        """The document's workflow stage: the approval state of a draft that has one, and otherwise the status.
+
+        It is LAPSED for a draft whose approval was voided, and UNDELIVERED for a document that came back.
+        """
         if self.status == Status.DRAFT and self.digest and not self.approval:
             return LAPSED
         if self.status == Status.ISSUED and self.returns:
@@ -262,15 +281,15 @@ class Dispatch(DepartmentScoped, SealableRow):
 
     @property
     def is_in_force(self) -> bool:
-        """Issued, and neither replaced nor cancelled."""
+        """Whether the document is issued, and has been neither replaced nor cancelled."""
         return self.status in IN_FORCE
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
-        """An audit paper is no department's to approve."""
+        """Return a Q for the dispatches of these departments, except audit documents, which no department approves."""
         return Q(department__in=departments) & ~cls.of_desk(AUDIT)
 
     @classmethod
     def of_desk(cls, desk: str) -> Q:
-        """The papers of the council, or those that 監査 approves."""
+        """Return a Q for the dispatches whose kind has this approval group (`desk`): OFFICE, COUNCIL or AUDIT."""
         return Q(kind__in=[code for code, kind in REGISTERED_KINDS.items() if kind.desk == desk])

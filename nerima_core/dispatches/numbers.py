@@ -1,4 +1,7 @@
-"""Asks for a paper's 文書番号. It comes from the 文書管理, so the last one is shown and none is guessed."""
+"""Form helpers for entering a document number (文書番号).
+
+Numbers come from the municipality's document management system, so the form shows the last one and guesses none.
+"""
 
 from django import forms
 from django.db.models import Model, Q
@@ -12,7 +15,11 @@ NUMBER = "document_number"
 
 
 def last_number_note(desk: str, organ: str) -> str:
-    """Name the last number that was typed at this desk for this 実施機関. A paper that awaits its 決裁 has used one."""
+    """Return a sentence that names the last document number entered for this organ (実施機関), or "" if there is none.
+
+    Only the document kinds of the approval group `desk` count. A draft that was submitted for approval has used its
+    number.
+    """
     is_typed = Q()
     for kind in kinds.every():
         if kind.desk == desk:
@@ -27,7 +34,7 @@ def last_number_note(desk: str, organ: str) -> str:
 
 
 def show_last_number(form: forms.BaseForm, name: str, kind: PaperKind, row: Model) -> None:
-    """For a paper whose own form has the field `name`."""
+    """Prepend the last used document number to the help text of the form's field `name`, if `row` has no number."""
     if name in form.fields and not (about := kind.describe(row, {})).number:
         field = form.fields[name]
         field.help_text = f"{last_number_note(kind.desk, about.organ)}{field.help_text}"

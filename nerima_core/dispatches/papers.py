@@ -1,4 +1,4 @@
-"""For the tables of papers that are drafted, then issued or dropped: their states, and how far each has come since."""
+"""Shared parts of the models of documents that are drafted and then issued or dropped: status, QuerySet and mixin."""
 
 from datetime import date
 from functools import cache
@@ -32,7 +32,10 @@ def _dispatch_columns(kind: str) -> dict[str, BaseExpression]:
 
 
 class PaperStatus(models.TextChoices):
-    """書類の状態. An issued row never changes, so what follows its issue stands in its Dispatch."""
+    """The status that is stored on a document's own row: draft, issued or dropped.
+
+    An issued row never changes, so later events are stored in its Dispatch.
+    """
 
     DRAFT = "draft", "下書き"
     ISSUED = "issued", "発出済"
@@ -40,48 +43,54 @@ class PaperStatus(models.TextChoices):
 
 
 class PaperQuerySet(TrackedQuerySet):
-    """Reads of papers. One that is issued and has no Dispatch counts as sent on its day of issue."""
+    """A QuerySet of outgoing documents. An issued document without a Dispatch counts as sent on its issue date."""
 
     def _dispatches(self) -> Any:
         model: Any = self.model
         return Dispatch.objects.filter(kind=model.PAPER_KIND)
 
     def standing(self) -> Self:
-        """Without the dropped drafts."""
+        """Exclude the drafts that were dropped."""
         return self.exclude(status=PaperStatus.DROPPED)
 
     def issued(self) -> Self:
-        """Issued and not cancelled."""
+        """Filter to the documents that are issued and not cancelled."""
         cancelled = self._dispatches().filter(status=Status.CANCELLED)
         return self.filter(status=PaperStatus.ISSUED).exclude(pk__in=cancelled.values("row"))
 
     def sent(self) -> Self:
-        """Those of them whose sending is recorded."""
+        """Filter to the documents that are issued, sent and not cancelled."""
         untold = self._dispatches().filter(Q(sent_on=None) | Q(status=Status.CANCELLED), row=OuterRef("pk"))
         return self.filter(~models.Exists(untold), status=PaperStatus.ISSUED)
 
     def left(self) -> Self:
-        """Those that their addressee holds, also if they were cancelled since."""
+        """Filter to the documents that were sent, including those that have since been cancelled."""
         unsent = self._dispatches().filter(sent_on=None, row=OuterRef("pk"))
         return self.filter(~models.Exists(unsent), status=PaperStatus.ISSUED)
 
     def unsent(self) -> Self:
-        """Those that wait to be sent."""
+        """Filter to the documents that are issued and still waiting to be sent."""
         return self.filter(pk__in=self._dispatches().filter(status=Status.ISSUED).values("row"))
 
     def with_dispatch(self) -> Self:
-        """So that `Dispatched` needs no query; `sending_day` is for filters and ordering among the sent ones."""
+        """Annotate each document with its Dispatch's data, so that the properties of `Dispatched` need no query.
+
+        The annotation `sending_day` is for filtering and ordering sent documents.
+        """
         model: Any = self.model
         return self.annotate(**_dispatch_columns(model.PAPER_KIND))
 
     def as_of(self, day: date, *, with_cancelled: bool = False) -> Self:
-        """基準日: what had been sent by `day`, in that order."""
+        """Filter to the documents that were sent on or before `day` (基準日), ordered by sending date."""
         rows = self.left() if with_cancelled else self.sent()
         return rows.with_dispatch().filter(Q(sending_day__lte=day)).order_by(F("sending_day"), "pk")
 
 
 class Dispatched:
-    """Mixed into such a model. Each property takes a query, unless the row was read `with_dispatch`."""
+    """A mixin for document models, with properties for the stage and sending date that their Dispatch stores.
+
+    Each property runs a query, unless the row was fetched with `with_dispatch`.
+    """
 
     PAPER_KIND: ClassVar[str]
 
@@ -94,22 +103,25 @@ class Dispatched:
 
     @property
     def dispatch_key(self) -> int | None:
-        """The primary key of its Dispatch."""
+        """The primary key of the document's Dispatch, or None if it has none."""
         return self._progress()[0]
 
     @property
     def stage(self) -> str:
-        """As `Dispatch.stage`."""
+        """The document's workflow stage, as in `Dispatch.stage`.
+
+        An issued document without a Dispatch counts as sent.
+        """
         status = vars(self)["status"]
         return self._progress()[1] or (Status.SENT if status == PaperStatus.ISSUED else status)
 
     @property
     def left_on(self) -> date | None:
-        """`sent_on`, also of a cancelled paper."""
+        """The date on which the document was sent, even if it was later cancelled; None if it is unsent."""
         return self._progress()[2]
 
     @property
     def sent_on(self) -> date | None:
-        """As `Dispatch.counts_from`."""
+        """The date on which the document was sent; None if it is unsent or was cancelled."""
         _, stage, day = self._progress()
         return None if stage == Status.CANCELLED else day

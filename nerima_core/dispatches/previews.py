@@ -13,7 +13,10 @@ from nerima_core.history.errors import DomainError
 
 @dataclass(frozen=True)
 class DatedPreview:
-    """`page` is empty where the draft's own page holds. `obstacle` says why the paper cannot bear today's date."""
+    """A preview of a draft with today's date.
+
+    `page` is the HTML, or empty if the draft is to be shown as it is. `obstacle` says why it cannot be dated today.
+    """
 
     page: str = ""
     obstacle: str = ""

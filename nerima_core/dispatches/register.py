@@ -1,4 +1,4 @@
-"""Reads of the register of issued papers (発出簿)."""
+"""Queries on the register of issued documents (発出簿)."""
 
 import unicodedata
 from collections.abc import Iterable
@@ -13,12 +13,15 @@ from nerima_core.dispatches.models import OUT, Dispatch
 
 
 def plain_number(number: str) -> str:
-    """「６総第 1号」 and 「6総第1号」 are one number."""
+    """Normalize a document number's character width and spaces, so that 「６総第 1号」 equals 「6総第1号」."""
     return "".join(unicodedata.normalize("NFKC", number).split())
 
 
 def with_same_number(kind: PaperKind, row: Any, options: Options) -> Dispatch | None:
-    """An issued paper of any kind that bears the 文書番号 of this draft, in its 実施機関 and fiscal year."""
+    """Return the Dispatch of an issued document that has this draft's document number (文書番号), or None.
+
+    Documents of every kind are compared, within the draft's organ (実施機関) and fiscal year.
+    """
     about = kind.describe(row, options)
     if not (number := plain_number(about.number)):
         return None
@@ -30,7 +33,10 @@ def with_same_number(kind: PaperKind, row: Any, options: Options) -> Dispatch | 
 
 
 def reused_numbers(dispatches: Iterable[Dispatch]) -> set[int]:
-    """The primary keys of those whose number another issued paper of the same 実施機関 and year has. One query."""
+    """Return the primary keys of issued dispatches that share a document number within one organ and fiscal year.
+
+    One query covers all the fiscal years of `dispatches`, so the result may include other dispatches too.
+    """
     listed = [one for one in dispatches if one.status in OUT and one.shown_number]
     if not listed:
         return set()
@@ -45,7 +51,10 @@ def reused_numbers(dispatches: Iterable[Dispatch]) -> set[int]:
 
 
 def marks_of(dispatches: Iterable[Dispatch]) -> dict[int, str]:
-    """By primary key, what says that a paper's decision, incident or meeting was cancelled. A query for each kind."""
+    """Return a warning label, by Dispatch pk, for each document whose decision, incident or meeting was cancelled.
+
+    Runs one query per document kind.
+    """
     listed = list(dispatches)
     marks = {
         code: kinds.get(code).marks([one.row for one in listed if one.kind == code])

@@ -1,4 +1,7 @@
-"""組織改正と書類: a paper keeps the department that issued it; the successor's head approves what still waits."""
+"""Declares what happens to documents in a reorganization (組織改正).
+
+A document keeps the department that issued it. One that still awaits approval moves to the successor department.
+"""
 
 from collections.abc import Collection
 from datetime import date
@@ -12,7 +15,7 @@ from nerima_core.organization.reassignment import Share, Way
 
 
 def register_shares() -> None:
-    """Called when the application starts."""
+    """Register the dispatches that await approval as rows that move to a successor department. Called at start-up."""
     waiting = Share(
         "department",
         "決裁待ちの書類",

@@ -1,4 +1,4 @@
-"""What a step of a case shows while its paper is between draft and sending."""
+"""Builds the note, button and links of a case's step while its document is between draft and sending."""
 
 from dataclasses import replace
 from typing import Any
@@ -12,17 +12,23 @@ from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.web.steps import Button, Step, StepLink
 
 UNDER_WAY = (Approval.REQUESTED, Approval.RETURNED, Approval.APPROVED, LAPSED, Status.ISSUED, UNDELIVERED)
-SUBMIT = "submit_for_approval"  # the name of the button 決裁依頼
-AS_OFFERED = "as_offered"  # its value away from the page of issue: the paper as that page would open
+SUBMIT = "submit_for_approval"  # form name of the "request approval" (決裁依頼) button
+AS_OFFERED = "as_offered"  # button value outside the issue page: use that page's initial values
 
 
 def awaits_request(kind: str, row: Any) -> bool:
-    """Whether a draft's approval is given here and was never asked for. A returned paper is read again first."""
+    """Return whether the draft needs approval in the application and has no approval state yet.
+
+    This is False for a returned draft, which the drafter must review before requesting approval again.
+    """
     return approval_mode() == Mode.IN_APPLICATION and not dispatch_for_draft(kinds.get(kind), row).approval
 
 
 def request_step(step: Step, issue_url: str, label: str = "決裁依頼", **fields: object) -> Step:
-    """`step` with a button that asks for the approval at once: the page of issue is opened once, after it."""
+    """Return `step` with a button that requests approval directly, without opening the issue page first.
+
+    A step that has no button is returned unchanged.
+    """
     if step.button is None:
         return step
     button = Button(label, issue_url, post=True, fields={SUBMIT: AS_OFFERED, **fields}, only_asks=True)
@@ -32,7 +38,10 @@ def request_step(step: Step, issue_url: str, label: str = "決裁依頼", **fiel
 def paper_step(
     step: Step, stage: str, dispatch: int | None, *, paper: str, url: str, issue_url: str, verb: str = "発出"
 ) -> Step:
-    """`step` for a paper in a stage of UNDER_WAY. Without `issue_url` the reader only watches."""
+    """Return `step` with the note, button and links for its document's `stage`, which is one of `UNDER_WAY`.
+
+    With an empty `issue_url`, the step is read-only and has no button.
+    """
     if present_stage(stage, dispatch) == LAPSED:
         button = Button("変更された内容を確認", issue_url) if issue_url else None
         return replace(step, note=f"{step.note}宛先または内容が変わったため、決裁は無効です。", button=button)

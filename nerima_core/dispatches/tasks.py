@@ -1,4 +1,7 @@
-"""What waits of outgoing papers. A line never quotes a comment, which may be encrypted."""
+"""Home page tasks for outgoing documents that await approval, issue or sending.
+
+A task never quotes a comment, because comments may be encrypted.
+"""
 
 from dataclasses import replace
 from typing import Any
@@ -83,7 +86,10 @@ class PapersToSend(Dispatches):
         return rows
 
     def own_rows(self) -> QuerySet:
-        """The office may help the secretariat out, whose papers do not wait for it."""
+        """Limit the rows to the documents of the user's current departments, or of no department.
+
+        The office may help with the secretariat's documents, but they are not the office's own tasks.
+        """
         return super().own_rows().filter(Q(department__in=self.user.department_ids_today) | Q(department=None))
 
     def task_of(self, row: Dispatch, mark: str) -> Task:
@@ -110,7 +116,8 @@ class PapersToSend(Dispatches):
             state, button, url = ("waiting", "事後決裁"), "決裁を記録", reverse("record_approval", args=[row.pk])
         key = self.key_of(row) if row.is_returned else paper_key(row.pk)
         if mark or row.stage == LAPSED:
-            key = self.key_of(row)  # its case's source knows nothing of this
+            # use this source's own key, because the case's task source does not cover this state
+            key = self.key_of(row)
             state = ("returned", "要確認" if mark else "決裁無効")
             button = "書類を確認"
             url = row.get_absolute_url()

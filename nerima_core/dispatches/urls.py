@@ -1,4 +1,4 @@
-"""決裁・発出のページ."""
+"""URL routes for the approval (決裁), sending and register of outgoing documents."""
 
 from django.urls import path
 

@@ -1,4 +1,7 @@
-"""現在の担当: an imported role beside an open one is a move or a second post, and only the user can say which."""
+"""Handles a user's current roles (現在の担当) when an import gives that user a new one.
+
+The new role is either a move or a second post, and only the person importing can say which.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -20,7 +23,10 @@ QUESTION = (
 
 
 class PresentRoles:
-    """`roles` are those of each user, by the user's key."""
+    """Asks whether a user's current roles end or continue when an import adds another, and collects those that end.
+
+    `roles` maps each user's primary key to that user's role assignments.
+    """
 
     def __init__(
         self, roles: Mapping[int, list[Assignment]], drafts: Sequence[Draft], options: Options, today: date
@@ -31,12 +37,16 @@ class PresentRoles:
         self.ending: dict[Assignment, date] = {}
 
     def ask(self, draft: Draft, user: User) -> None:
-        """For a row that adds a role. A command passes the question on, and leaves the present roles."""
+        """Ask whether the user's other roles end when an import row adds a role, or apply an existing answer.
+
+        A management command only reports the question, and leaves the current roles unchanged.
+        """
         if not (held := self._left_open(draft, user)):
             return
         first = draft.target("valid_from")
         words = "、".join(f"{row.department.full_name} {row.title}" for row in held)
-        # Answers are remembered for the next file, so each names its own move; not its day, which may be given later.
+        # Answers are remembered for the next file, so each is keyed by its own move. The date is not part of the key,
+        # because it may be supplied later.
         move = f"{user.username} {words} → {draft.target('department').full_name}"
         answer = draft.values.get("present") or ANSWERS.codes.get(name_key(self.answers.get(name_key(move), "")))
         if not answer:
@@ -56,7 +66,10 @@ class PresentRoles:
             draft.kind = f"異動（{words}を終了）"
 
     def end(self) -> list[Assignment]:
-        """The roles that the answers end, changed and not saved. One that has not begun by then is cancelled."""
+        """End the role assignments that the answers chose to end, and return them unsaved.
+
+        An assignment that would not have begun before its end date is cancelled instead.
+        """
         for row, day in self.ending.items():
             if row.valid_from and row.valid_from >= day:
                 row.is_cancelled = True
@@ -65,7 +78,10 @@ class PresentRoles:
         return list(self.ending)
 
     def _left_open(self, draft: Draft, user: User) -> list[Assignment]:
-        """What the person would go on holding elsewhere, or in another role; the file may end a role by itself."""
+        """Return the user's assignments in another department or role that would overlap with the imported one.
+
+        End dates that the same file sets are taken into account.
+        """
         department, role = draft.target("department"), draft.target("role")
         since, until = max(draft.target("valid_from") or self.today, self.today), draft.target("valid_to") or date.max
         if department is None or draft.target("stands_in_for") or until <= since:

@@ -1,4 +1,4 @@
-"""Asks about the codes of an import that a spreadsheet may have damaged."""
+"""Raises import questions about codes that a spreadsheet program may have altered by automatic conversion."""
 
 from collections.abc import Iterable, Sequence
 
@@ -9,12 +9,16 @@ from nerima_core.exchange.drafts import Draft, Unknown
 from nerima_core.exchange.plausibility_questions import ADVICE, Asked, is_stored
 from nerima_core.exchange.questions import Question
 
-# The attributes that store a code as it is typed. Any other code must name a stored row.
+# The attributes that store a code exactly as entered. Any other code must match an existing row.
 _CODES = {"username", "number", "contract_number", "consultation_number", "change_consultation_number"}
 
 
 def questions(drafts: Sequence[Draft], column: Column, stored_codes: Iterable[str]) -> Asked:
-    """Ask about a new code, and about any text that would be replaced by its converted form."""
+    """Yield (draft, question) for each value in `column` that a spreadsheet program may have altered.
+
+    That is a suspicious new code, or any text that looks like a converted form of the stored value that it would
+    replace.
+    """
     if column.kind not in (ValueKind.NAME, ValueKind.TEXT):
         return
     known = KnownCodes(stored_codes)

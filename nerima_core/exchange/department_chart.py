@@ -1,4 +1,4 @@
-"""An organisation chart (a column for each level) as rows of the departments' table (a row for each unit)."""
+"""Converts an organization chart (one column per level) into department import rows (one row per unit)."""
 
 import re
 from collections import Counter
@@ -26,13 +26,13 @@ _KINDS = {
     SECTION: DepartmentKind.SECTION,
 }
 ASSEMBLY = "議会"
-# A word in a name, and the 実施機関 that such a unit may belong to instead of the head.
+# A word in a unit's name → the organ (実施機関) to which that unit may belong, instead of the mayor's.
 _OTHER_ORGANS = {
     "教育": "教育委員会", "選挙管理": "選挙管理委員会", "監査": "監査委員", "農業": "農業委員会", "議会": ASSEMBLY,
     "消防": "消防長", "水道": "水道事業管理者", "病院": "病院事業管理者", "公平委員": "公平委員会",
     "人事委員": "人事委員会", "固定資産評価": "固定資産評価審査委員会",
 }  # fmt: skip
-# Under another unit a name must say more: 農業振興課 and 教育施設課 are not asked about.
+# A unit under another unit needs a more specific name to raise the question: 農業振興課 and 教育施設課 do not.
 _OWN_OFFICE = re.compile(
     r"(?:委員会?|議会|監査|選挙管理)事務局|委員会$|^(?:教育|消防|[上下]*水道|病院)(?:事業)?本?[局部]$"
 )
@@ -44,7 +44,8 @@ _UNIT_ENDING = re.compile(
     r"(?:[局部課室所館園校院場庁署寮長者員監官会]|知事|担当|参事|センター|グループ|チーム)(?:[（(][^（()）]*[)）])?$"
 )
 _OF_A_TITLE = re.compile(r"[：:。]|\d[年月頁/／]|組織図|機構図|一覧|現在|[（(\s]続き|[（(]続[)）]|つづき")
-# A heading over a group of units: it is set off by a mark, or has only words for kinds of unit (出先機関, 公の施設).
+# Matches a heading above a group of units. It is set off by a symbol, or consists only of generic words for units
+# (出先機関, 公の施設).
 _GROUP_TITLE = re.compile(
     r"[【〔［＜<《■□●○◆◇◎▼※].*|[（(][^（()）]*[)）]|.*(?:機関|組織|体制|[構織統]図)等?"
     r"|(?:行政|組織|機構|機関|出先|本庁舎?|[附付]属|地方|教育(?!委員)|関係|その他|公共?|施設|部局|部門|[区市町村]長|知事"
@@ -53,7 +54,10 @@ _GROUP_TITLE = re.compile(
 
 
 def _each_section(record: Record) -> Iterator[Record]:
-    """A cell may list the sections of a 部; a name that is only wrapped does not end as one on each line."""
+    """Yield one record for each section (課) that the record's section cell lists, or else the record itself.
+
+    The cell is split only if every piece ends like a section's name, so a name that merely wraps stays whole.
+    """
     names = [name.strip() for name in re.split(r"[\n、,，]", record.cells.get(SECTION, "")) if name.strip()]
     if len(names) < 2 or not all(name.endswith(("課", "室", "所", "館", "局", "センター")) for name in names):
         yield record
@@ -64,7 +68,7 @@ def _each_section(record: Record) -> Iterator[Record]:
 
 
 def _lone_section(record: Record) -> str:
-    """Return the text of its 課 cell, if the file says nothing else in that row."""
+    """Return the text of the record's section (課) cell if the rest of its row is empty, and otherwise ""."""
     filled = {label for label in record.cells if record.file_text(label).strip()}
     if filled != {SECTION} or record.merged or any(record.unplaced.values()):
         return ""
@@ -72,13 +76,13 @@ def _lone_section(record: Record) -> str:
 
 
 def _has_gap(above: Record, below: Record) -> bool:
-    """Whether an empty line, repeated headings or the end of a sheet lie between them."""
+    """Return whether an empty line, repeated headings or the end of a sheet lies between the two records."""
     top, _, bottom, _ = above.extent
     return below.place.number != above.place.number + (1 if above.place.part else bottom - top + 1)
 
 
 def _stray_lines(records: Sequence[Record]) -> set[str]:
-    """Return the lone texts of the 課 column that stand as a page's title does."""
+    """Return the texts that are alone in their row, in the section (課) column, and look like page titles."""
     names = [_lone_section(record) for record in records]
     counts = Counter(filter(None, names))
     uppers = [record.file_text(DIVISION) for record in records]
@@ -90,7 +94,7 @@ def _stray_lines(records: Sequence[Record]) -> set[str]:
     strays = set()
     for name, (is_after_break, is_before_break) in zip(names, pairwise(breaks), strict=False):
         is_ours = bool(ours) and name.startswith(ours)
-        # 見本市役所 ends as a unit does, but has no name of its own before that ending.
+        # 見本市役所 ends like a unit's name, but has nothing but the municipality's name before that ending.
         is_unusual = not _UNIT_ENDING.search(name, pos=len(ours) + 2 if is_ours else 0)
         is_apart = (is_after_break and is_before_break) or fills_each_row
         has_sign = is_ours or counts[name] > 1 or is_after_break or is_before_break
@@ -100,7 +104,10 @@ def _stray_lines(records: Sequence[Record]) -> set[str]:
 
 
 class Chart:
-    """Gives each unit once, where the chart names it first. A unit above that is registered already gets no row."""
+    """A converter from the rows of an organization chart to one import row per unit.
+
+    Each unit is produced once, where the chart first names it. A parent unit that is already registered gets no row.
+    """
 
     def __init__(self, book: DepartmentBook, today: date, options: Options) -> None:
         self.book, self.today, self.options = book, today, options
@@ -114,7 +121,10 @@ class Chart:
         self.above: dict[str, str] = {}
 
     def rows(self, records: Sequence[Record]) -> Iterator[Record]:
-        """The other cells of a row belong to its lowest unit."""
+        """Yield one import row for each unit that the chart's `records` name.
+
+        The other cells of a chart row go to its lowest unit.
+        """
         strays = _stray_lines(records)
         for record in chain.from_iterable(map(_each_section, records)):
             if doubted := self._doubted(record, strays):
@@ -133,7 +143,7 @@ class Chart:
                     row.stands_for = {key: own.get(label, label) for key, label in row.stands_for.items()}
                     yield _asking(row, question) if question else row
                 elif is_lowest:
-                    continue  # a 課 stands again in the row of each of its 係
+                    continue  # a section (課) is repeated in the row of each of its teams (係)
                 self.seen.add(path)
                 parent = self.book.path(standing) if standing else f"{parent or self._top(level)} {name}".strip()
                 parent = name if question else parent
@@ -141,7 +151,10 @@ class Chart:
                 yield replace(record, cells={KIND: "", PARENT: "", NAME: ""})
 
     def _doubted(self, record: Record, strays: set[str]) -> Record | None:
-        """Return a row that only asks, if a new name of `record` is not known to be one. Nothing stands under it."""
+        """Return a row that only asks whether a new name in `record` is really a unit, or None if no name is doubtful.
+
+        The name may be a title or a note, so no units are placed under it.
+        """
         written = {level: name for level in LEVELS if level not in record.given and (name := self._name(record, level))}
         for level, name in written.items():
             is_line = len(written) == 1 and (name in strays if level == SECTION else not _UNIT_ENDING.search(name))
@@ -155,13 +168,19 @@ class Chart:
         return None
 
     def _name(self, record: Record, level: str) -> str:
-        """「総務部（つづき）」 on the next page is 総務部."""
+        """Return the unit name in the record's cell for `level`, without line breaks.
+
+        A "continued" suffix is dropped if the name repeats the row above: 「総務部（つづき）」 gives 総務部.
+        """
         name = "".join(record.cells.get(level, "").splitlines()).strip()
         continued = _CONTINUED.sub("", name)
         return continued if continued and key_of(continued) == key_of(self.above.get(level, "")) else name
 
     def _units(self, record: Record) -> list[tuple[str, str]]:
-        """An empty cell left of the first name means the unit above it; a dash means none."""
+        """Return the (level, name) pairs of the units in a chart row, from the top level down.
+
+        An empty cell to the left of the first name repeats the unit of the row above; a dash means no unit.
+        """
         units: list[tuple[str, str]] = []
         is_leading = True
         for level in (level for level in LEVELS if level in record.cells):
@@ -176,11 +195,15 @@ class Chart:
             if name and not (units and key_of(units[-1][1]) == key_of(name)):
                 units.append((level, name))
         if units and units[-1][0] in (BUREAU, DIVISION) and units[-1][1].endswith(SECTION):
-            units[-1] = (SECTION, units[-1][1])  # 会計課 belongs to no 部, and is written in that column or across both
+            # 会計課 belongs to no division (部), and is written in that column or across both
+            units[-1] = (SECTION, units[-1][1])
         return units
 
     def _with_organ(self, record: Record, units: list[tuple[str, str]]) -> list[tuple[str, str]]:
-        """Under the 実施機関 that the user has named for one of them; the units above that one are the head's."""
+        """Return `units` placed under the organ (実施機関) that the user has chosen for one of them, if any.
+
+        The units above that one are dropped from the path, because they belong to the mayor's organ.
+        """
         if not units or units[0][0] == ORGAN:
             if ORGAN in record.corrected and len(units) > 1:
                 self.answers[key_of(units[1][1])] = units[0][1]
@@ -193,7 +216,10 @@ class Chart:
         return units
 
     def _question(self, units: Sequence[tuple[str, str]]) -> Question | None:
-        """About the last of `units`, where the chart names no 実施機関 and the name suggests one."""
+        """Return a question about which organ (実施機関) the last of `units` belongs to, or None.
+
+        The question is asked if the chart names no organ and the unit's name suggests one other than the mayor's.
+        """
         *above, (_, name) = units
         word = next((word for word in _OTHER_ORGANS if word in name), "")
         is_settled = units[0][0] == ORGAN or any(word in upper for _, upper in above)
@@ -234,7 +260,7 @@ class Chart:
 
 
 def _asking(row: Record, question: Question) -> Record:
-    """Under nothing until it is answered."""
+    """Attach `question` to the row, and blank the row's parent unit until the question is answered."""
     row.cells[PARENT], row.questions = "", [*row.questions, question]
     row.remarks = [remark for remark in row.remarks if remark.column != PARENT]
     return row

@@ -1,6 +1,6 @@
-"""室 and 出先 of a file as the levels that the register has.
+"""Maps an imported file's offices (室) and branch offices (出先) to the levels that the department register has.
 
-Whoever keeps records of their own is a 課 in the sense of the rules, and nothing stands under a 課.
+Any unit that keeps its own records counts as a section (課) under the rules, and a section has no child units.
 """
 
 from collections.abc import Iterator, Sequence
@@ -20,7 +20,11 @@ _BESIDE = "課の下には組織を置けないため、「{name}」は「{secti
 
 
 def in_chart(records: Sequence[Record], labels: Sequence[str]) -> tuple[list[Record], list[str]]:
-    """A column 室 left of 課 is that of the 部, unless there is one. Any other 室 or 出先 gets a row as a 課."""
+    """Convert a chart's office (室) and branch (出先) columns to standard levels; return the new records and labels.
+
+    An office column to the left of the section (課) column becomes the division (部) column, unless one exists. Every
+    other office or branch gets its own row as a section.
+    """
     is_division = DIVISION not in labels and {ROOM, SECTION} <= {*labels} and labels.index(ROOM) < labels.index(SECTION)
     names = {BRANCH: SECTION, ROOM: DIVISION if is_division else SECTION}
     if not names.keys() & {*labels}:
@@ -43,7 +47,11 @@ def _each_office(record: Record) -> Iterator[Record]:
 
 
 def in_table(records: Sequence[Record], book: DepartmentBook, today: date) -> None:
-    """In the column 段階, a 室 with a 課 under it is a 部; any other is a 課, beside the 課 that it belongs to."""
+    """Convert the records whose level (段階) is an office (室) or a branch into divisions or sections, in place.
+
+    An office with a section (課) under it becomes a division (部). Any other becomes a section. If its parent is a
+    section, it is moved up beside that parent.
+    """
     offices = [record for record in records if record.cells.get(KIND, "").strip() in _KINDS]
     sections = [record.cells for record in records if record.cells.get(KIND, "").strip() == SECTION]
     above = {key_of(cells.get(PARENT, "").rpartition(" ")[2]) for cells in sections}

@@ -1,4 +1,4 @@
-"""Reads a column of paths (見本部/見本課) as an organization chart, which has a column for each level."""
+"""Converts a column of department paths (見本部/見本課) into an organization chart, with one column per level."""
 
 import re
 from collections.abc import Sequence
@@ -12,14 +12,14 @@ from nerima_core.exchange.rows import Record
 _SEPARATOR = re.compile(r"[/／>＞\\＼¥￥→|｜]|(?<=\S[長会局部室課])[ 　]+(?=\S\S)")
 _ORGAN_ENDINGS = ("長", "知事", "長部局", "委員会", "委員", "議会", "管理者")
 _TEAM_ENDINGS = ("係", "担当", "班", "グループ", "チーム")
-_NO_UNIT = "－"  # in a chart an empty cell would mean the unit of the row above
+_NO_UNIT = "－"  # in a chart, an empty cell would repeat the unit of the row above
 _UNCLEAR = (
     "「{}」は、各組織の段階を判断できません。実施機関、局、部、課の順に修正するか、段階ごとの列に分けてください。"
 )
 
 
 def path_column(labels: set[str]) -> str:
-    """Return the one column that names the units, or "" if other columns say where they stand."""
+    """Return the label of the single column that names the units, or "" if other columns give their level or parent."""
     naming = labels & {KIND, PARENT, NAME, *LEVELS}
     if naming in ({NAME}, {SECTION}):
         return naming.pop()
@@ -27,7 +27,10 @@ def path_column(labels: set[str]) -> str:
 
 
 def spread_paths(records: Sequence[Record], labels: Sequence[str]) -> Sequence[str]:
-    """Give each record a cell for each level, and return the new labels. A table without a path stays as it is."""
+    """Split each record's department path into one cell per level, in place, and return the new column labels.
+
+    A table that contains no paths is left unchanged.
+    """
     column = path_column(set(labels))
     if not column:
         return labels

@@ -1,6 +1,7 @@
-"""What was registered before the chart came, and gets its place from it instead of a namesake.
+"""Matches departments that were registered before the organization chart with the chart's rows, to avoid duplicates.
 
-The first questions, a form and an import put a new 課 right below the head. `create_admin` calls that head 区長.
+The set-up questions, a form and an import all put a new section (課) directly below the mayor's organ, which
+`create_admin` names 区長.
 """
 
 import re
@@ -19,14 +20,18 @@ _OTHER_HEAD = re.compile("[市町村]長|知事")
 
 
 class Places:
-    """`placed` has the registered department that a new row means, and `questions` the doubt, both by line."""
+    """The matches between an organization chart's new rows and departments that were registered provisionally.
+
+    `placed` maps a row's line to the department that it means. `questions` maps a line to a question if that is
+    unclear.
+    """
 
     def __init__(self, tree: DepartmentTree, units: list[Unit], answers: Mapping[str, str]) -> None:
         self.tree = tree
         self.answers = {key_of(path): key_of(answer) for path, answer in answers.items()}
         self.placed: dict[int, Department] = {}
         self.questions: dict[int, Question] = {}
-        # Beside registered 部, a 課 may stand right below the head on purpose.
+        # If divisions (部) are already registered, a section (課) may be directly below the mayor's organ on purpose.
         self.has_chart = any(row.kind in _UPPER for row in tree.book.rows.values())
         self.coming = [unit for unit in units if isinstance(unit, Coming)]
         for row in tree.book.rows.values():

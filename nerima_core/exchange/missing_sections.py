@@ -1,6 +1,6 @@
-"""A file that comes before the chart names 課 that are not registered yet. They are added from its review page.
+"""Lets a user add unregistered sections (課) from an import's review page, before an organization chart is imported.
 
-The chart later gives them their place (`department_places`).
+The chart later moves them to their place (`department_placement`).
 """
 
 import re
@@ -9,17 +9,20 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import Department, DepartmentKind, User
 
 ANSWER, LABEL = "section", "課として追加"
-_PLAIN_NAME = re.compile(r"(?!.+[部局].+課$)\S{2,80}")  # 総務部総務課 does not say where its name begins
+_PLAIN_NAME = re.compile(r"(?!.+[部局].+課$)\S{2,80}")  # in 総務部総務課 it is unclear where the section's name begins
 
 
 def may_add(user: User) -> bool:
-    """With a chart of 部, an unknown name is a mistake."""
+    """Return whether the user may add missing sections (課) during an import.
+
+    This is allowed only while no bureau (局) or division (部) is registered. After that, an unknown name is a mistake.
+    """
     upper = Department.objects.filter(kind__in=[DepartmentKind.BUREAU, DepartmentKind.DIVISION])
     return rules.may(user, "edit_organization") and not upper.exists()
 
 
 def name_in(text: str) -> str:
-    """Return the name under which the 課 of a cell can be added, or nothing."""
+    """Return the name under which the section (課) in a cell can be added, or "" if it is unclear or already exists."""
     name = "".join(text.split()[-1:])
     if _PLAIN_NAME.fullmatch(name) and not Department.objects.filter(name=name).exists():
         return name

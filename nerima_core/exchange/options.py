@@ -1,4 +1,4 @@
-"""What the user has said about a file; the page and the command say the same things."""
+"""The user's choices on how to import a file, shared by the import page and the management command."""
 
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Self
@@ -9,7 +9,7 @@ from nerima_core.exchange.questions import Question
 
 
 class LeftOut(models.TextChoices):
-    """Why a row or a sheet is not imported."""
+    """The reasons why a row or a sheet is excluded from an import."""
 
     TITLE = "title", "表題・注記"
     TOTAL = "total", "合計"
@@ -27,22 +27,22 @@ TAKEABLE = (LeftOut.STRUCK, LeftOut.HIDDEN, LeftOut.EXAMPLE, LeftOut.TOTAL)
 
 @dataclass(frozen=True)
 class Options:
-    """Stored with an import as JSON.
+    """The user's choices and answers for one import, stored with it as JSON.
 
-    columns      the file's heading → the register's; empty leaves the column aside
-    constants    the register's heading → one value for all rows, where the file has no such column
-    values       the register's heading → a value of the file → what it means
+    columns      file heading → register heading; an empty one excludes the column
+    constants    register heading → a value for all rows in which that column is missing or empty
+    values       register heading → a value in the file → the value that it means
     taken        the kinds of `TAKEABLE` rows that are imported after all
     skipped      the sheets that are not read
-    header_row   where the header begins on every sheet; found by its headings unless told
-    corrects     a 管理番号 means its entry even where the row has nothing else in common with it
-    operations   the clerk's, in their order (exchange.importing.operations)
-    corrections  new texts for cells (exchange.rows.correct); the file alone keeps the old ones
-    accepted     the questions whose guess is right, by key or by column
-    lasting      those of them that hold for the next file of this shape too (`Question.lasting_key`)
-    is_unattended  nobody answers, so only a risky question holds the import back
+    header_row   the row at which the header begins on every sheet; None detects it from the headings
+    corrects     whether a record ID (管理番号) identifies its entry even if nothing else in the row matches
+    operations   the clerk's operations on ranges, in order (exchange.importing.operations)
+    corrections  new texts for cells (exchange.rows.correct); only the file keeps the old texts
+    accepted     the questions whose guess the user has confirmed, by key or by column
+    lasting      the confirmations that also apply to the next file of this shape (`Question.lasting_key`)
+    is_unattended  whether nobody is there to answer, so that only a risky question blocks the import
     is_remembered  whether `columns`, `values` and `operations` come from an earlier file
-    is_complete    whether they are all that holds, so that nothing is to be recalled
+    is_complete    whether the options are final, so that no choices from an earlier file are loaded
     """
 
     columns: dict[str, str] = field(default_factory=dict)
@@ -61,13 +61,13 @@ class Options:
     lasting: list[str] = field(default_factory=list)
 
     def accepts(self, question: Question) -> bool:
-        """Whether it is answered; one with choices has no guess to accept."""
+        """Return whether the user has confirmed the question's guess. Always False for a question with choices."""
         if question.choices or not (self.accepted or self.lasting):
             return False
         return question.lasting_key in self.lasting or not {question.key, question.column}.isdisjoint(self.accepted)
 
     def plus(self, **added: Any) -> Self:
-        """With more items in some of its lists and mappings."""
+        """Return a copy of the options with the given items added to the named lists and dicts."""
         for label, pairs in added.get("values", {}).items():
             added["values"][label] = self.values.get(label, {}) | pairs
         own = {name: getattr(self, name) for name in added}
@@ -77,5 +77,5 @@ class Options:
         )
 
     def as_json(self) -> dict[str, Any]:
-        """Only what was said."""
+        """Return the options that have a non-empty value, as a dict for JSON."""
         return {name: value for name, value in asdict(self).items() if value}

@@ -1,4 +1,4 @@
-"""Discards the stored files of an import that hold passwords, and the cells that were read from them."""
+"""Discards an import's stored files if they contain passwords, along with the cells that were read from them."""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
@@ -27,7 +27,7 @@ _RECENT = timedelta(days=7)
 
 
 def place_of_passwords(register: str, stored: StoredFile) -> str:
-    """Say where a stored file has a password. The result is empty if it has none, or if its content is gone."""
+    """Return a description of where a stored file contains a password; "" if it has none or its content is gone."""
     try:
         content = content_of(stored)
     except Discarded, ContentChanged:
@@ -36,7 +36,7 @@ def place_of_passwords(register: str, stored: StoredFile) -> str:
 
 
 def examine_stored_files(runs: QuerySet[ImportRun]) -> list[ImportRun]:
-    """Discard what holds passwords, and return the imports concerned."""
+    """Discard the files of these imports that contain passwords, and return the affected imports."""
 
     def examine(run: ImportRun) -> ImportRun | None:
         places = {stored: place_of_passwords(run.register, stored) for stored in run.files}
@@ -46,20 +46,26 @@ def examine_stored_files(runs: QuerySet[ImportRun]) -> list[ImportRun]:
 
 
 def examine_unchecked_files(now: datetime) -> None:
-    """A large workbook is stored unread, and the job that checks it may be stopped or never reach it."""
+    """Check the files of recent imports that were never checked, and discard those that contain passwords.
+
+    A large workbook is stored unread, and the job that checks it may be stopped or may never run.
+    """
     examine_stored_files(ImportRun.objects.filter(checked_on=None, uploaded_at__gte=now - _RECENT))
 
 
 @transaction.atomic
 def discard_files(run: ImportRun, places: Mapping[StoredFile, str]) -> ImportRun:
-    """Discard each file for which `places` names one. An unfinished import is cancelled."""
+    """Discard each of the import's files that has a non-empty entry in `places`, and the cell data read from them.
+
+    `places` says where each file contains a password. An unfinished import is cancelled.
+    """
     run = ImportRun.objects.select_for_update().get(pk=run.pk)
     found = [stored for stored, place in places.items() if place]
     kept = StoredFile.objects.filter(pk__in=[stored.pk for stored in found], discarded_at=None)
     discard(kept, action="discard_file", actor=SYSTEM, at=timezone.now())
     run.sheet_parts.all().delete()
     for reading in ImportReading.objects.filter(run=run):
-        # The list of omitted rows quotes their cells too.
+        # Strip the report too, because its list of omitted rows quotes their cells.
         reading.report = {key: value for key, value in reading.report.items() if key in ("signature", "labels")}
         reading.save()
     if run.status == RunState.APPLIED:

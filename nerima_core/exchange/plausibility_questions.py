@@ -1,4 +1,7 @@
-"""The questions about what rows would store (common.plausibility). What the register holds already raises none."""
+"""Raises import questions about implausible values that rows would store (see common.plausibility).
+
+Values that the register already contains raise no question.
+"""
 
 import math
 import re
@@ -26,23 +29,24 @@ STRAY = "「{text}」：この列のほかの値と種類が違います。列�
 ERA_DAY = "「{text}」：Excelの日付の値として読みましたが、元号を省いた年月日とも読めます。"
 HEADING = "「{text}」：見出しと同じ文字です。"
 TWIN = "「{name}」は「{twin}」とよく似ています。同じものであれば値を修正し、別のものであればこのままにしてください。"
-_GAPS = {ValueKind.COUNT: 2, ValueKind.DATE: 25}  # powers of ten; years
-_EARLIEST = 1946  # before it lie S typed for R or H, and small numbers shown as days
+_GAPS = {ValueKind.COUNT: 2, ValueKind.DATE: 25}  # outlier gaps: powers of ten for counts, years for dates
+_EARLIEST = 1946  # earlier years come from S entered for R or H, or from small numbers formatted as dates
 _ERA_DAY = re.compile(r"\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])")  # 30401 for R3.4.1
 _NUMBER = re.compile(counts.NUMBER)
 
 
 def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
-    """Each value by itself, and beside the others of its column."""
+    """Yield (draft, question) for each value in `column` that is implausible, by itself or compared with the others."""
     label, kind = column.label, column.kind
     cells = [(draft, text) for draft in drafts if draft.record and (text := draft.record.cells.get(label))]
     sizes = [_size(draft, column, text) for draft, text in cells] if kind in _GAPS else [None] * len(cells)
     far = outliers([size for size in sizes if size is not None], _GAPS.get(kind, 0))
-    is_prose = kind in (ValueKind.NAME, ValueKind.TEXT) and label != "備考"  # which may hold anything
+    is_prose = kind in (ValueKind.NAME, ValueKind.TEXT) and label != "備考"  # the remarks column may contain anything
     strays = stray_figures([text for _, text in cells]) if is_prose else set()
     era_days = _era_days(draft.record.typed.get(label, "") for draft, _ in cells) if kind is ValueKind.DATE else set()
     is_party = kind in (ValueKind.PERSON, ValueKind.ORGANISATION)
-    headings = {label, *(word for word in column.also if is_party or "名" in word)}  # 利用事務 may be a name
+    # a synonym such as 利用事務 may be a real name
+    headings = {label, *(word for word in column.also if is_party or "名" in word)}
     for (draft, text), size in zip(cells, sizes, strict=True):
         if not is_stored(draft, label) or label in draft.record.corrected or label in draft.record.given:
             continue
@@ -56,7 +60,8 @@ def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
             words = STRAY.format(text=text[:40])
         if not words and draft.record.typed.get(label) in era_days:
             words = ERA_DAY.format(text=draft.record.typed[label])
-        if not words and size in far and (kind is ValueKind.DATE or (size or 0) >= 3):  # a few persons are never odd
+        # a count below 1,000 is never reported
+        if not words and size in far and (kind is ValueKind.DATE or (size or 0) >= 3):
             words = FAR.format(text=text[:40])
         if not words and kind is ValueKind.DATE and size and size < _EARLIEST:
             words = EARLY.format(text=text[:40])
@@ -65,7 +70,10 @@ def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
 
 
 def _era_days(typed: Iterable[str]) -> set[str]:
-    """A column's date serials, if each may be a day of an era. One true serial in 27 looks so."""
+    """Return a column's five-digit date serials if all of them could also be era dates (30401 for R3.4.1).
+
+    Otherwise return an empty set, because one real serial in 27 looks like an era date by chance.
+    """
     serials = {text for text in typed if len(text) == 5 and text.isdecimal()}
     return serials if all(map(_ERA_DAY.fullmatch, serials)) else set()
 
@@ -77,7 +85,7 @@ def is_stored(draft: Draft, label: str) -> bool:
 
 
 def _size(draft: Draft, column: Column, text: str) -> float | None:
-    """A date's year, or the power of ten of a count."""
+    """Return a cell's magnitude for outlier detection: a date's year, or a count's base-10 logarithm; else None."""
     if column.kind is ValueKind.COUNT:
         found = _NUMBER.search(counts.folded(text.split("｜")[:2][-1][:100]))
         return math.log10(number) if found and (number := counts.number_of(found[0])) else None
@@ -98,9 +106,10 @@ def of_twins(
     bare: Callable[[str], str] = name_key,
     is_list: bool = True,
 ) -> Asked:
-    """New names that are near twins of a `known` one, or of an earlier row's. One `key` is one name.
+    """Yield (draft, question) for each new name that is nearly the same as a `known` name or one in an earlier row.
 
-    `is_list`: each row means another one, so two that the file both lists may well differ in one character.
+    Names with the same `key` count as identical. `is_list` means that each row is a different entity, so two names that
+    are both in the file may differ by one character without raising a question.
     """
     stored = {key(name): name for name in known}
     names = [(draft, name, key(name)) for draft in drafts if (name := draft.target(column.attribute))]
@@ -113,7 +122,8 @@ def of_twins(
         if own not in found:
             found[own] = twins.near(name)
             twins.add(name, with_slips=not is_list)
-        if (twin := found[own]) and twin != draft.state.get(column.attribute):  # its own old name is no twin
+        # ignore a match with the row's own stored name
+        if (twin := found[own]) and twin != draft.state.get(column.attribute):
             draft.unknown = [*draft.unknown, Unknown(column.label, name, [twin])]
             yield draft, Question(column.label, TWIN.format(name=name[:60], twin=twin[:60]), is_risky=True)
 
@@ -121,7 +131,10 @@ def of_twins(
 def of_twins_within(
     owner: str, drafts: Sequence[Draft], column: Column, known: Iterable[tuple[int, str]], key: Callable[[str], str]
 ) -> Asked:
-    """`of_twins` among those of one `owner`, the attribute of a department or a body. `known`: (owner's pk, name)."""
+    """Yield questions about near-duplicate names like `of_twins`, but compare only names with the same owner.
+
+    `owner` is the attribute that holds a department or a council body. `known` has (owner's pk, name) pairs.
+    """
     rows, names = defaultdict[int, list[Draft]](list), defaultdict[int, list[str]](list)
     for draft in drafts:
         rows[getattr(draft.target(owner), "pk", 0)].append(draft)

@@ -1,4 +1,4 @@
-"""What an import cannot know and asks: the same for the registers and for minutes."""
+"""Defines `Question`: something that an import must ask the user. Register imports and minutes imports share it."""
 
 import hashlib
 import re
@@ -11,16 +11,18 @@ _PARTICULARS = re.compile(r"「[^」]*」|\d+")
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """An open cell, or an open part of one. A page waits for every answer; in a command nobody answers.
+    """A question for the user about a cell, or part of a cell, that an import cannot read with certainty.
 
-    column     the register's heading, else the file's; empty for a whole row
-    is_risky   whether the guess could store a wrong value: then its row is wrong. The others pass a command with
-               their note, unless it is `--strict`
-    topic      what alike questions share, so that they are answered together; unless given, the message, and of a
-               harmless one only its `wording`
-    value      the text that is asked about, and `choices` what it may mean: the answer is a matching of values
-    is_lasting whether the answer holds for all its like in the next file of the same shape
-    may_leave  whether its row may be no entry at all, and can be left out
+    The import page waits for every answer; in a management command, nobody answers.
+
+    column     the register's heading, or else the file's; empty for a whole row
+    is_risky   whether the guess could store a wrong value, which makes the row an error; other questions are only
+               noted by a command, unless it runs with `--strict`
+    topic      groups similar questions, to be answered together; defaults to the message, or for a question that
+               is not risky to its `wording`
+    value      the text in question; `choices` are its possible meanings, and the answer maps it to one of them
+    is_lasting whether the answer also applies to all similar questions in the next file of the same shape
+    may_leave  whether the row may not be an entry at all, and can be excluded
     """
 
     column: str
@@ -34,27 +36,33 @@ class Question:
 
     @property
     def key(self) -> str:
-        """Names it and its like in a form and in the stored answers, without quoting the file."""
+        """A hash that identifies this question and similar ones in forms and stored answers. It quotes no file text."""
         return digest(self.column, self.topic or (self.message if self.is_risky else wording(self.message)))
 
     @property
     def lasting_key(self) -> str:
-        """Under which its answer is remembered. Another file is asked again, unless its text is the same."""
+        """The key under which the answer is remembered for later files, or "" if it is not remembered.
+
+        Unless the question `is_lasting`, a later file is asked again if the quoted text differs.
+        """
         if self.is_lasting:
             return self.key
         is_quoting = "「" in self.message.replace(f"「{self.column}」", "")
         return digest(self.column, self.message) if self.column and is_quoting else ""
 
     def as_json(self, row: int) -> dict[str, Any]:
-        """An item of a command's `questions`, which `notes` repeats; row 0 is the whole file."""
+        """Return the question as an item of a command's JSON `questions`, which `notes` repeats.
+
+        Row 0 is the whole file.
+        """
         return {"row": row, "column": self.column, "message": self.message}
 
 
 def wording(message: str) -> str:
-    """Without its quotations and figures."""
+    """Return the message without its 「quoted」 parts and numbers, so that similar messages compare equal."""
     return _PARTICULARS.sub("", message)
 
 
 def digest(*texts: str) -> str:
-    """A short name for texts."""
+    """Return a short hash of the texts: the first 16 hex digits of their SHA-256."""
     return hashlib.sha256("\n".join(texts).encode()).hexdigest()[:16]

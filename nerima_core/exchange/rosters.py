@@ -1,4 +1,4 @@
-"""The words of a personnel list (名簿), for 一括異動 and the import of users alike."""
+"""Headings and job-title parsing for personnel lists (名簿), shared by staff moves (一括異動) and the user import."""
 
 import re
 from datetime import date
@@ -24,9 +24,9 @@ _HEADS = re.compile("(?<!担当)課長$")
 
 
 def role_of(text: str, department: Department | None) -> tuple[str, bool]:
-    """Return the role, and whether it was read from a job title. Raises UnknownValueError.
+    """Return the role that `text` names, and whether it was inferred from a job title. Raises UnknownValueError.
 
-    A role is named in the municipality's words, or as an export from before they were set gives it.
+    Both the municipality's own role names and the default names, which older exports use, are accepted.
     """
     key = name_key(text)
     is_own_title = department is not None and key == name_key(department.head_title)
@@ -43,7 +43,7 @@ def role_of(text: str, department: Department | None) -> tuple[str, bool]:
 
 
 def without_title(text: str, book: DepartmentBook, day: date) -> tuple[str, str]:
-    """Return the department and the title of a cell such as 「収納課長」; else the cell and no title."""
+    """Split a cell such as 「収納課長」 into its department and job title; return (text, "") if it has no title."""
     if text.endswith(("課長", "係長")) and not book.bearers(text, day):
         return text[:-1], text[-2:]
     return text, ""

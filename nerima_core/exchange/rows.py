@@ -1,4 +1,4 @@
-"""The entries that the reader makes of files, and what the user adds to them."""
+"""The records that an import reads from files, and functions that apply the user's corrections and mappings to them."""
 
 import re
 from collections import defaultdict
@@ -24,9 +24,10 @@ _PARTS = re.compile(r"([、,，;；\n])")
 
 @dataclass(frozen=True, slots=True)
 class RowLocation:
-    """Where a row stands. `sheet` names the sheet, and the file before it, only where there are several.
+    """The position of a row in the imported files.
 
-    In a swapped table `number` counts the columns, and `part` is the table's first row.
+    `sheet` names the sheet, preceded by the file, only if there are several. In a transposed table, `number` counts
+    columns and `part` is the table's first row.
     """
 
     sheet: str
@@ -38,7 +39,10 @@ class RowLocation:
 
 
 class RowNumber(int):
-    """A row's key, unique and rising through all sheets; in a message (`f"{line}行目"`) it reads as its place."""
+    """An int that is a row's key, unique and increasing across all sheets, but prints as the row's location.
+
+    So `f"{line}行目"` gives the sheet and row number that the user sees.
+    """
 
     place: RowLocation
 
@@ -56,17 +60,17 @@ class RowNumber(int):
 
 @dataclass(slots=True)
 class Record:
-    """One entry of a file.
+    """One entry that was read from an imported file, with its cells by heading.
 
-    cells    heading → text; first under the file's headings, then under the register's
+    cells    heading → text; keyed first by the file's headings, later by the register's
     merged   the headings whose cells are merged with the row above
-    typed    heading → the text before 同上 or a dash was resolved
+    typed    heading → the original text, before a ditto mark (同上) or a dash was resolved
     faults   heading → why its cell cannot be read
-    given    the headings whose cells the file does not say: they never overwrite
-    extent   its cells in the sheet: top, left, bottom, right
-    unplaced the file's heading → content that goes nowhere yet
-    corrected  heading → the file's text, where the clerk has given another
-    stands_for heading → the one that is corrected in its place, where a register makes its own rows; empty for none
+    given    the headings whose values do not come from the file; they never overwrite stored values
+    extent   the entry's cell range in the sheet: top, left, bottom, right
+    unplaced file heading → content that is not mapped to any field yet
+    corrected  heading → the file's text, where the clerk has replaced it
+    stands_for heading → the heading that a correction edits instead, if a register builds its own rows; "" for none
     """
 
     place: RowLocation
@@ -83,7 +87,7 @@ class Record:
     stands_for: Mapping[str, str] = field(default_factory=dict)
 
     def file_text(self, label: str) -> str:
-        """What the file says under a heading of the register."""
+        """Return the file's original text under the register heading `label`, before any correction or default."""
         if label in self.corrected:
             return self.corrected[label]
         return self.typed.get(label) or ("" if label in self.given else self.cells.get(label, ""))
@@ -91,13 +95,13 @@ class Record:
 
 @dataclass
 class SourceColumn:
-    """A column of the file.
+    """A column of an imported file, and the register column that it maps to.
 
-    parts    its heading, from the upper header row down
-    letter   where it stands; empty in a 単票
-    target   the register's heading; empty where it is left aside
-    verdict  how that was found: a key of `exchange.importing.column_mapping.VERDICTS`
-    suffix   what tells it from an earlier column with the same heading
+    parts    the column's heading, one part per header row, from the top down
+    letter   the column's letter in the sheet; empty in a single-record sheet (単票)
+    target   the register's heading; empty if the column is not imported
+    verdict  how the target was found: a key of `exchange.importing.column_mapping.VERDICTS`
+    suffix   text that distinguishes the column from an earlier one with the same heading
     """
 
     parts: tuple[str, ...]
@@ -106,22 +110,22 @@ class SourceColumn:
     verdict: str = ""
     suggestion: str = ""
     suffix: str = ""
-    is_ignored: bool = False  # its target is only exported
+    is_ignored: bool = False  # the target column is export-only
 
     @property
     def is_undecided(self) -> bool:
-        """Whether it goes nowhere only because its heading is unknown."""
+        """Whether the column is unmapped only because its heading is unknown, rather than excluded on purpose."""
         return not self.target and self.verdict in (ASIDE, SUGGESTED)
 
     @cached_property
     def heading(self) -> str:
-        """「期間／開始」."""
+        """The column's full heading: its parts joined with ／, as in 「期間／開始」, followed by `suffix`."""
         return "／".join(self.parts) + self.suffix
 
 
 @dataclass(frozen=True, slots=True)
 class Omitted:
-    """A row that is not imported; a whole sheet has the number 0."""
+    """A row that is excluded from the import, with the reason. Row number 0 means a whole sheet."""
 
     place: RowLocation
     why: LeftOut
@@ -129,9 +133,10 @@ class Omitted:
 
 
 def correct(records: Sequence[Record], corrections: Sequence[Mapping[str, Any]]) -> None:
-    """Put in the clerk's texts. A correction names its row by `sheet`, `row` and `part`, and has `column` and `text`.
+    """Apply the clerk's cell corrections to `records`, in place.
 
-    With `alike` it holds for every row whose cell the file gives the same text, which it thus need not quote.
+    A correction identifies its row by `sheet`, `row` and `part`, and has a `column` and the new `text`. With `alike`,
+    it applies to every row that has the same text in that column, so it need not store the old text.
     """
     if not corrections:
         return
@@ -157,13 +162,13 @@ def correct(records: Sequence[Record], corrections: Sequence[Mapping[str, Any]])
 
 
 def correction_words(correction: Mapping[str, Any]) -> str:
-    """「5行目の登録年月日」."""
+    """Return a Japanese label for the cell that a correction changes, such as 「5行目の登録年月日」."""
     place = RowLocation(correction.get("sheet", ""), correction["row"])
     return f"{place}行目{'（同じ値の行を含む）' if correction.get('alike') else ''}の{correction['column']}"
 
 
 def fill_in(records: Sequence[Record], constants: Mapping[str, str]) -> None:
-    """Put each constant into the cells of its column that are missing or empty."""
+    """Fill the records' missing or empty cells with their column's constant, except cells that the clerk corrected."""
     for record in records if constants else ():
         given = {
             label: text
@@ -177,7 +182,10 @@ def fill_in(records: Sequence[Record], constants: Mapping[str, str]) -> None:
 def match_values(
     records: Sequence[Record], values: Mapping[str, Mapping[str, str]], widgets: Mapping[str, Text]
 ) -> None:
-    """Replace what the user has matched: a whole cell, or one of the values that it lists."""
+    """Replace cell values according to the user's value mappings, in place.
+
+    A mapping matches either a whole cell or one of the values that a cell lists.
+    """
     for label, pairs in values.items():
         meant = {name_key(old): new for old, new in pairs.items()}
         widget = widgets.get(label)
@@ -195,7 +203,7 @@ def match_values(
 
 
 def lines_of(records: Sequence[Record]) -> Iterator[RowNumber]:
-    """A key for each record: its row's number, as long as that rises."""
+    """Yield a unique, increasing key for each record: its row number, or the previous key plus one if larger."""
     key = 0
     for record in records:
         key = max(key + 1, record.place.number)

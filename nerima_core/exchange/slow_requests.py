@@ -1,7 +1,7 @@
-"""A print, export or report that takes longer than REQUEST_WORK_SECONDS goes on as a job.
+"""Moves a print, export or report that takes longer than REQUEST_WORK_SECONDS to a background job.
 
-The worker calls the same view for the same user and keeps the response in a private folder; `?result=` on the same
-path returns it. Only a browser is sent to the job's page: a program that asks for a file waits for it.
+The worker calls the same view for the same user and stores the response in a private folder; `?result=` on the same
+path returns it. Only a browser is redirected to the job's page; a program that requests a file waits for it.
 """
 
 import time
@@ -40,7 +40,7 @@ _ENVIRON = ("PATH_INFO", "SCRIPT_NAME", "QUERY_STRING", "CSRF_COOKIE")
 
 
 class Unavailable(DomainError):
-    """The row was removed, or the role ended, while the job waited."""
+    """Raised when a background export's object was removed, or its user lost permission, while the job was queued."""
 
     default_message = "対象が見つからないか、参照する権限がなくなりました。元の画面から、もう一度操作してください。"
 
@@ -50,22 +50,25 @@ class JobRequest(WSGIRequest):
 
 
 def continue_as_job(request: HttpRequest) -> None:
-    """Leave a browser's GET to the worker now, where the view knows that it will be long. Other requests go on."""
+    """Hand a browser's GET to a background job at once, by raising OutOfTime. For views that know they will be slow.
+
+    Nothing happens for other requests, or on a read-only database.
+    """
     is_page = "text/html" in request.headers.get("Accept", "") and "HX-Request" not in request.headers
     if is_page and request.method == "GET" and not connection.is_read_only:  # type: ignore[attr-defined]
         raise progress.OutOfTime
 
 
 def register_job() -> None:
-    """Called while the applications start."""
+    """Register the background job that finishes slow requests. Called at start-up."""
     jobs.register(KIND, _work, name="時間のかかる出力", repeatable=True, cancellable=True, interactive=True)
 
 
 @contextmanager
 def time_limit(request: HttpRequest) -> Iterator[None]:
-    """Raises OutOfTime from a browser's request.
+    """Raise OutOfTime from the enclosed work once a browser's request for a staff page exceeds REQUEST_WORK_SECONDS.
 
-    Processor time counts, from the work's first report: neither a busy machine nor loading the fonts makes a job.
+    The limit is on CPU time since the work's first progress report, so neither a busy machine nor font loading counts.
     """
     if "text/html" not in request.headers.get("Accept", ""):
         yield
@@ -83,7 +86,10 @@ def time_limit(request: HttpRequest) -> Iterator[None]:
 
 
 class SlowRequestMiddleware(Middleware):
-    """Stands after the permission table's, which so guards a kept response as it guards the view."""
+    """Middleware that turns a slow GET into a background job, and later serves the job's stored response.
+
+    It must come after the permission table's middleware, so that a stored response is protected like its view.
+    """
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         if request.method != "GET" or "HX-Request" in request.headers:
@@ -95,13 +101,13 @@ class SlowRequestMiddleware(Middleware):
             return htmx_redirect(request, "view_job", pk=_job_for(request).pk)
 
     def process_view(self, request: Any, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:
-        """The kept response, for its owner."""
+        """Return the user's own stored job response if the URL has `?result=`; None lets the view run."""
         if request.method != "GET" or RESULT not in request.GET or not _is_for_staff(request):
             return None
         try:
             key = UUID(request.GET[RESULT])
         except ValueError:
-            return None  # a filter of that name
+            return None  # not a job key, but a list filter that is also named "result"
         try:
             return _kept_response(PrivateFolder.of(request.user, key), request.path_info)
         except Expired:
@@ -115,7 +121,10 @@ def _is_for_staff(request: HttpRequest) -> bool:
 
 @transaction.atomic
 def _job_for(request: Any) -> Job:
-    """A second click finds the job of the first. The query may hold names, so only the folder has it."""
+    """Start a background job that repeats this request, or return the user's unfinished job for the same URL.
+
+    The query string may contain names, so it is stored only in the private folder.
+    """
     digest = salted_hmac(KIND, request.get_full_path(), algorithm="sha256").hexdigest()
     under_way = Job.objects.filter(owner=request.user, kind=KIND, state__in=[JobState.WAITING, JobState.RUNNING])
     if job := under_way.filter(arguments__digest=digest).first():

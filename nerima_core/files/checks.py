@@ -14,7 +14,10 @@ CHARACTER_MAPS = Path("/usr/share/poppler/cMap")
 
 @register(TAG)
 def check_poppler(app_configs: Any, **kwargs: Any) -> list[CheckMessage]:
-    """Without its character maps Poppler draws no text of a PDF that names a Japanese font and does not embed it."""
+    """Report an error for each missing Poppler package, poppler-utils or poppler-data.
+
+    Without the character maps in poppler-data, Poppler draws no text in a Japanese font that the PDF does not embed.
+    """
     installed = {"poppler-utils": shutil.which("pdftoppm") is not None, "poppler-data": CHARACTER_MAPS.is_dir()}
     return [
         MissingPackage(f"墨塗りの検査に必要な {package} が入っていません。", [package], id="files.E001")

@@ -1,7 +1,7 @@
-"""発出した書類の保管: what is issued is kept as the very PDF, and no other PDF of it is ever handed out.
+"""Archives the exact PDF of each issued document (発出した書類の保管), so that no other PDF of it is ever handed out.
 
-`keep` notes in the issuing transaction that a PDF is owed, and has it printed after the commit, when no lock is held.
-Should that fail, the first download prints it, or the nightly housekeeping (docs/decisions/0036).
+`keep` records in the issuing transaction that a PDF is outstanding, and renders it after the commit, when no lock is
+held. If that fails, the first download or the nightly housekeeping renders it (docs/decisions/0036).
 """
 
 from collections.abc import Callable
@@ -37,10 +37,10 @@ _prints_at_commit = ContextVar("prints_at_commit", default=True)
 
 
 def register_keeping() -> None:
-    """Called once, while the application starts."""
+    """Register the audit action and the file purposes for archived PDFs. Called once at start-up."""
     actions.register(ACTION, "発出した書類の保管")
     for code, label in ((PLAIN, "発出した書類"), (SEALED, "発出した書類（暗号化）")):
-        # Nobody gets one by the number of its file: the paper's own page asks the permission and notes the look.
+        # Nobody may download these by file id. The document's own page checks the permission and logs the access.
         purpose = purposes.Purpose(
             code, label, frozenset({FileType.PDF}), 200 * MEGABYTE, lambda user, stored: False, reach=Reach.GENERATED
         )
@@ -48,17 +48,20 @@ def register_keeping() -> None:
 
 
 def register(code: str, *, issued_on: Callable[[Any], date | None], numbers_unkept: bool = False) -> None:
-    """Rows of this sheet are issued through `keep`; `issued_on(row)` is None of one that is not issued now.
+    """Make every print of an issued row of the sheet (printed form) `code` return the PDF archived by `keep`.
 
-    An issued row without a kept PDF prints as it did, without page numbers. `numbers_unkept` gives it them: for sheets
-    whose rows are also taken over from paper, and never went out in our layout.
+    `issued_on(row)` returns the date of issue, or None if the row is not currently issued. An issued row with no
+    archived PDF is rendered again, without page numbers. `numbers_unkept` adds them, for sheets whose rows may be
+    migrated from paper and so never went out in this layout.
     """
     _ISSUED_ON[code] = issued_on
     output.serve_issued(code, partial(_serve, code, numbers_unkept))
 
 
 def register_stored(code: str, *, file: Callable[[Any], StoredFile | None]) -> None:
-    """Rows of this sheet name the PDF that went out themselves, and it is what every print of them gives."""
+    """Make every print of a row of the sheet (printed form) `code` return the stored PDF that `file(row)` gives, if
+    any.
+    """
 
     def serve(row: Any, allow_missing: bool) -> bytes | None:
         return services.content_of(stored) if (stored := file(row)) else None
@@ -67,9 +70,10 @@ def register_stored(code: str, *, file: Callable[[Any], StoredFile | None]) -> N
 
 
 def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> KeptPaper:
-    """Keep the PDF of `row`, which the caller's transaction issues; one with personal data under its case's `key`.
+    """Archive the PDF of `row`, which the caller's transaction is issuing. It is rendered after the commit.
 
-    The sheet's label of the row stands in the trail, in clear. A later `keep` of the same row takes the place of this.
+    Pass the case's `key` to encrypt a PDF with personal data. The row's label is recorded unencrypted in the audit
+    trail. A later call for the same row supersedes this one.
     """
     paper = KeptPaper(sheet=code, row=row.pk, title=sheets.get(code).label(row)[:_TITLE_LENGTH], key=key)
     paper.store_as(actor, action=ACTION)
@@ -79,26 +83,33 @@ def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> Ke
 
 
 def keep_sealed(code: str, row: Any, pdf: bytes, *, key: CaseKey, purpose: str, actor: Actor) -> StoredFile | None:
-    """Keep `pdf` under `key`, for a row that names its file (`register_stored`); `str(row)` stands in clear.
+    """Archive `pdf` encrypted with `key` and return its file, for a row that refers to the file (`register_stored`).
 
-    `purpose` says who may download it, and has `unsealed` as its `opens`.
+    `str(row)` is stored unencrypted. `purpose` decides who may download the file, and must have `unsealed` as its
+    `opens`.
     """
     paper = KeptPaper(sheet=code, row=row.pk, title=str(row)[:_TITLE_LENGTH], key=key).save_as(actor, action=ACTION)
     return _store(paper, pdf, has_substitutes=False, sealed_for=purpose).file
 
 
 def unsealed(stored: StoredFile) -> bytes:
-    """The PDF that `keep_sealed` was given. Raises as `content_of`."""
+    """Return the decrypted content of an archived PDF's file.
+
+    Raises CaseKeyErased, WardKeyMissing, Discarded or ContentChanged.
+    """
     return content_of(KeptPaper.objects.select_related("file", "key").get(file=stored))
 
 
 def kept_key(code: str, row: Any) -> int | None:
-    """Which kept paper counts for `row` now, for `keep_again`."""
+    """Return the primary key of the row's current archived PDF (KeptPaper), or None. `keep_again` takes it."""
     return paper.pk if (paper := _last(code, row.pk)) else None
 
 
 def keep_again(code: str, row: Any, key: int | None, *, actor: Actor) -> None:
-    """`row` says again what it said when its `kept_key` was `key`: that PDF counts, not one that was kept since."""
+    """Make an earlier archived PDF the row's current one again, after the row was reverted to what it said then.
+
+    `key` is what `kept_key` returned at that time. If that PDF does not exist, a new one is archived.
+    """
     if kept_key(code, row) == key:
         return
     paper = KeptPaper.objects.exclude(file=None).filter(pk__in=[key] if key else []).first()
@@ -110,17 +121,23 @@ def keep_again(code: str, row: Any, key: int | None, *, actor: Actor) -> None:
 
 
 def printed_later() -> AbstractContextManager[object]:
-    """What is kept inside gets its PDF from `print_owed`, or when it is first requested, not at the commit."""
+    """Return a context manager in which PDFs to be archived are not rendered at the commit.
+
+    `print_owed` or the first download renders them instead.
+    """
     return _prints_at_commit.set(False)
 
 
 def is_kept(code: str, row: Any) -> bool:
-    """Whether `row` was ever issued through `keep`."""
+    """Return whether a PDF of `row` was ever archived, or recorded as to be archived."""
     return _last(code, row.pk) is not None
 
 
 def content_of(paper: KeptPaper) -> bytes:
-    """The PDF. Raises CaseKeyErased, WardKeyMissing, Discarded, and ContentChanged when it is damaged or gone."""
+    """Return the archived PDF's bytes, decrypted and verified against its digest.
+
+    Raises CaseKeyErased, WardKeyMissing, Discarded, and ContentChanged if the file is damaged or missing.
+    """
     if paper.file is None:
         raise ContentChanged(paper.title)
     content = services.raw_content(paper.file)
@@ -132,17 +149,20 @@ def content_of(paper: KeptPaper) -> bytes:
 
 
 def files_under(key: CaseKey) -> QuerySet[StoredFile]:
-    """The PDFs that are kept under a case's key."""
+    """Return the archived PDFs that are encrypted with a case's key and not discarded."""
     return StoredFile.objects.filter(pk__in=KeptPaper.objects.filter(key=key).values("file"), discarded_at=None)
 
 
 def discard_under(key: CaseKey, *, action: str, actor: Actor, at: datetime) -> list[StoredFile]:
-    """Remove the PDFs of a case with the caller's transaction, which erases its key."""
+    """Discard the archived PDFs of a case. Call it in the transaction that erases the case's key."""
     return services.discard(files_under(key), action=action, actor=actor, at=at)
 
 
 def print_owed(**lookup: object) -> None:
-    """Print what could not be printed when it was issued; one that still cannot is raised after the others."""
+    """Render and archive the outstanding PDFs of issued documents, filtered by `lookup`.
+
+    If one fails, the others are still rendered, and the first error is then raised.
+    """
     error_isolation.each(KeptPaper.objects.filter(file=None, key__erased_at=None, **lookup).order_by("pk"), _print_owed)
 
 
@@ -157,8 +177,9 @@ def _serve(code: str, numbers_unkept: bool, row: Any, allow_missing: bool) -> by
     if paper.file is None:
         paper = _print(paper, row, day)
     if paper.has_substitutes and not allow_missing:
-        output.print_anew(sheet, row, day, allow_missing=False)  # for its MissingGlyphs, which names the characters
-        raise MissingGlyphs([])  # a font that was installed since has them all
+        # called only to raise MissingGlyphs, which names the characters
+        output.print_anew(sheet, row, day, allow_missing=False)
+        raise MissingGlyphs([])  # a font installed since then has all the characters
     return content_of(paper)
 
 
@@ -167,7 +188,9 @@ def _last(code: str, pk: int) -> KeptPaper | None:
 
 
 def _print_owed(paper: KeptPaper) -> None:
-    """Unless it is printed by now, or the row says something else since: it was taken back or issued again."""
+    """Render and store an outstanding PDF, unless that is done already or its document was withdrawn or
+    issued again.
+    """
     sheet, last = sheets.get(paper.sheet), _last(paper.sheet, paper.row)
     row = sheet.queryset().filter(pk=paper.row).first()
     if last is None or last != paper or last.file or row is None or not (day := _ISSUED_ON[paper.sheet](row)):
@@ -189,7 +212,10 @@ def _print(paper: KeptPaper, row: Any, day: date) -> KeptPaper:
 
 @transaction.atomic
 def _store(paper: KeptPaper, pdf: bytes, *, has_substitutes: bool, sealed_for: str = SEALED) -> KeptPaper:
-    """Of two processes that printed at once, the first one's is kept."""
+    """Store `pdf` as the file of `paper`, encrypted if it has a key.
+
+    If another process stored one first, that stays.
+    """
     paper = KeptPaper.objects.select_for_update().get(pk=paper.pk)
     if paper.file is not None:
         return paper

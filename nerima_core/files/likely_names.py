@@ -1,7 +1,7 @@
-"""The finder of names for every text that leaves the office.
+"""Finds likely names of persons and schools in a text that is to leave the office.
 
 It uses the rules that suggest redactions, and drops what is probably an ordinary word, because each result becomes
-a question to the writer. It only points: callers ask, and never rewrite the text.
+a question to the writer. Callers only ask about the names, and never rewrite the text.
 """
 
 import re
@@ -22,16 +22,16 @@ _UNSEEN = re.compile("[\u200b-\u200f\ufe00-\ufe0f\U000e0100-\U000e01ef]|(?<=[ �
 _WORDS = re.compile(rf"(?<![{KANJI}])(?=([{KANJI}]{{1,4}} [{KANJI}]{{1,3}}|[{KANJI}]{{3,8}})(?![{KANJI}]))")
 _AFTER_ROLE = re.compile(rf"(?:担当者?|担任|[職委]員|[係課園校]長|主任|友人|同僚)の([{KANJI}]{{2,4}})(?=[がは]|から)")
 _INTRODUCED = re.compile(r"と名乗|という(?:人|男|女|方|者|名)|\([0-9]+[歳才]")
-# The head of a municipality signs its papers and comments in them by name.
+# The head of a municipality signs its documents and is quoted in them by name, so that name is not reported.
 _HEAD = "(?:[区市町村]長|知事|教育長)"
 _HEAD_BEFORE = re.compile(f"{_HEAD} ?$")
 _HEAD_AFTER = re.compile(f" ?{_HEAD}")
 
 
 def find_names(text: str) -> list[str]:
-    """Return what looks like the name of a person or a school, as it is written and with its title.
+    """Return the likely names of persons and schools in `text`, as they are written and with their titles.
 
-    It works without the extra `suggest`, whose dictionary adds rare names and surnames that stand alone.
+    It works without the optional extra `suggest`, whose dictionary adds rare names and surnames that appear alone.
     """
     lexicon = Lexicon()
     found = []
@@ -42,7 +42,7 @@ def find_names(text: str) -> list[str]:
 
 
 def _folded_letter(letter: str) -> str:
-    """Return exactly one letter, so that a place in the folded text is the same place in the original."""
+    """Normalize a character to exactly one character, so that offsets in the normalized text match the original."""
     if letter in "ﾞﾟ":
         return "ー"
     if letter.isspace():
@@ -63,7 +63,9 @@ def _persons(text: str, lexicon: Lexicon) -> Iterator[Span]:
 
 
 def _is_untitled_name(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
-    """Return whether a suggestion for redaction is likely enough to be asked about, although no title follows it."""
+    """Return whether `text[start:end]`, a possible name with no title after it, is likely enough to ask the writer
+    about.
+    """
     word = text[start:end]
     if re.search("(?<![A-Za-z])[a-z]|(?:さん|様|氏)$", word):
         return False
@@ -99,7 +101,9 @@ def _merged(spans: list[Span]) -> list[Span]:
 
 
 def _without_department_heads(words: list[str]) -> list[str]:
-    """Drop 石神井支援課長 where 石神井支援課 is a department, whose name only begins like a surname."""
+    """Remove the words that are a department head's job title, such as 石神井支援課長, which only begins like a
+    surname.
+    """
     if not any(word.endswith("長") for word in words):
         return words
     heads = [f"{name}長" for name in Department.objects.values_list("name", flat=True)]

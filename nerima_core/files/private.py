@@ -1,7 +1,7 @@
-"""The input and results of a job that hold personal data (一時ファイル).
+"""Temporary storage for job inputs and results that contain personal data (一時ファイル).
 
-They are encrypted, belong to one person, and are deleted after LIFETIME. They lie in the file store, which all hosts
-share, and have no row: so backups and exports, which follow the rows, leave them out.
+They are encrypted, belong to one user, and are deleted after LIFETIME. They are in the file store, which all hosts
+share, and have no database row. Backups and exports follow the rows, and so leave them out.
 """
 
 import json
@@ -28,7 +28,7 @@ _LABEL = "label"
 
 
 class Expired(DomainError):
-    """The folder is gone, or is somebody else's."""
+    """Raised when a temporary folder has expired, is missing or belongs to another user."""
 
     default_message = (
         f"このファイルは、保存期間（{LIFETIME_WORDS}）が経過したため削除しました。もう一度選択してください。"
@@ -37,13 +37,13 @@ class Expired(DomainError):
 
 @dataclass(frozen=True)
 class PrivateFolder:
-    """Named parts, of which `key` tells nothing."""
+    """One user's temporary folder of named, encrypted parts. `key` is a random UUID that reveals nothing about them."""
 
     key: UUID
 
     @classmethod
     def create(cls, owner: User) -> Self:
-        """An empty one; its deletion is queued."""
+        """Create an empty folder for `owner`, and queue its deletion for the end of its lifetime."""
         folder, now = cls(uuid4()), timezone.now()
         folder.write_json(_LABEL, {"owner": owner.pk, "until": (now + LIFETIME).isoformat()})
         delete_expired.using(run_after=now + LIFETIME).enqueue()
@@ -51,7 +51,10 @@ class PrivateFolder:
 
     @classmethod
     def of(cls, owner: User, key: UUID | str) -> Self:
-        """The folder, for its owner within its lifetime. Raises Expired."""
+        """Return the folder with this key.
+
+        Raises Expired if it is missing, has expired or does not belong to `owner`.
+        """
         folder = cls(UUID(str(key)))
         label = folder.read_json(_LABEL)
         if label is None or label["owner"] != owner.pk or datetime.fromisoformat(label["until"]) <= timezone.now():
@@ -59,11 +62,11 @@ class PrivateFolder:
         return folder
 
     def write(self, part: str, content: bytes) -> None:
-        """In place of an earlier one."""
+        """Encrypt `content` and store it under the name `part`, replacing any earlier content."""
         store().save(self._path(part), ContentFile(casekeys.encrypt_bytes(content)))
 
     def read(self, part: str) -> bytes | None:
-        """None where there is no such part."""
+        """Return the decrypted content stored under the name `part`, or None if there is none."""
         try:
             with store().open(self._path(part)) as file:
                 return casekeys.decrypt_bytes(file.read())
@@ -71,16 +74,16 @@ class PrivateFolder:
             return None
 
     def write_json(self, part: str, value: Any) -> None:
-        """As `write`."""
+        """Store `value` as encrypted JSON under the name `part`, replacing any earlier content."""
         self.write(part, json.dumps(value).encode())
 
     def read_json(self, part: str) -> Any:
-        """As `read`."""
+        """Return the JSON value stored under the name `part`, or None if there is none."""
         content = self.read(part)
         return None if content is None else json.loads(content)
 
     def delete(self) -> None:
-        """All parts."""
+        """Delete the folder with all its parts."""
         for part in _list(self._path(""))[1]:
             store().delete(self._path(part))
         with suppress(OSError):  # a job has just written another part: the next sweep takes it
@@ -91,7 +94,7 @@ class PrivateFolder:
 
 
 def sweep(now: datetime) -> None:
-    """Delete the folders whose time is over, and those that no longer say whose they are."""
+    """Delete the temporary folders that have expired, and those whose owner label is missing or cannot be decrypted."""
     error_isolation.each(_list(f"{_ROOT}/")[0], lambda name: _delete_if_expired(name, now))
 
 
@@ -99,7 +102,7 @@ def _delete_if_expired(name: str, now: datetime) -> None:
     try:
         folder, label = PrivateFolder(UUID(name)), None
     except ValueError:
-        return  # not of our making
+        return  # not a folder that this module created
     with suppress(casekeys.WardKeyMissing):
         label = folder.read_json(_LABEL)
     if label is None or datetime.fromisoformat(label["until"]) <= now:
@@ -108,7 +111,7 @@ def _delete_if_expired(name: str, now: datetime) -> None:
 
 @task()
 def delete_expired() -> None:
-    """The worker's entry for `sweep`."""
+    """Delete the expired temporary folders, as a background task."""
     sweep(timezone.now())
 
 

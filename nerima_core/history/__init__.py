@@ -1,1 +1,4 @@
-"""The tracked base model, the one write path, the signed chain and the keys. Start at `models.py` and `chain.py`."""
+"""The audit trail (履歴): the tracked base model, its write path, the signed hash chain and the encryption keys.
+
+Start at `models.py` and `chain.py`.
+"""

@@ -1,7 +1,7 @@
-"""操作: the names of what can be done, as the trail prints them.
+"""The registry of actions (操作): their codes, and the labels that the audit trail shows.
 
-The permission table (organization.rules) registers every action once, at start; a code that is not registered cannot
-be written into the trail.
+Apps register their actions at startup; most come from the permission table. An unregistered code cannot be written to
+the trail.
 """
 
 from dataclasses import dataclass
@@ -12,16 +12,18 @@ from nerima_core.history.errors import ReasonRequired
 
 
 class Effect(Enum):
-    """What the entry of an action stands for (`history.no_op_saves`)."""
+    """How an action is recorded in the audit trail when it changes no data (see `history.no_op_saves`)."""
 
-    ACT = auto()  # it counts even if no column changes
-    SAVE = auto()  # it means nothing unless something changes
-    LOOK = auto()  # always written, and no change
+    ACT = auto()  # recorded even if no column changes
+    SAVE = auto()  # recorded only if something changes
+    LOOK = auto()  # a read: always recorded, and never counted as a change
 
 
 @dataclass(frozen=True)
 class Action:
-    """One action: its code in the programme, its Japanese name, and whether the person must say why."""
+    """An action that the audit trail can record: its code, its Japanese label, and whether the user must
+    give a reason.
+    """
 
     code: str
     label: str
@@ -30,7 +32,7 @@ class Action:
 
 
 class Untyped(str):
-    """An action's name that stands in for a reason. The same words, typed by somebody, are a reason."""
+    """An action's label used as the default reason. The type distinguishes it from the same text entered by a user."""
 
 
 _ACTIONS: dict[str, Action] = {}
@@ -41,34 +43,37 @@ _ACCESSORIES = {
 
 
 def register(code: str, label: str, *, needs_reason: bool = False, effect: Effect = Effect.ACT) -> None:
-    """Make `code` known; called while the applications start."""
+    """Register an action so that it can be written to the audit trail. Called while the apps start."""
     _ACTIONS[code] = Action(code, label, needs_reason, effect)
 
 
 def is_accessory(code: str) -> bool:
-    """Return whether a person's other action in the same request is what they really did."""
+    """Return whether the action is a read or a side effect, rather than the main thing that a user did in a request."""
     return code in _ACCESSORIES or (code in _ACTIONS and _ACTIONS[code].effect is Effect.LOOK)
 
 
 def only_saves(code: str) -> bool:
-    """Return whether it is the saving of a form, and no step. The trail may hold an action that is gone."""
+    """Return whether the action merely saves a form rather than taking a workflow step.
+
+    An unregistered code gives False, since the audit trail may contain actions that were removed.
+    """
     return code in _ACTIONS and _ACTIONS[code].effect is Effect.SAVE
 
 
 def effect(code: str) -> Effect:
-    """As it was registered."""
+    """Return the Effect with which the action was registered."""
     return _ACTIONS[code].effect
 
 
 def label(code: str) -> str:
-    """The Japanese name of an action; KeyError for one that was never registered."""
+    """Return the action's Japanese label. Raises KeyError if it was never registered."""
     return localize(_ACTIONS[code].label)
 
 
 def reason_or_label(code: str, reason: str) -> str:
-    """The text to keep as 理由: what was typed, or the action's own name where no reason is demanded.
+    """Return the reason (理由) to store in the audit trail: the user's text, or the action's label if that is blank.
 
-    Raises ReasonRequired when the action demands one and only blanks were typed.
+    Raises ReasonRequired if the action requires a reason and the text is blank.
     """
     action = _ACTIONS[code]
     text = reason.strip()
@@ -78,6 +83,9 @@ def reason_or_label(code: str, reason: str) -> str:
 
 
 def typed_reason(code: str, action_label: str, reason: str) -> str:
-    """A stored reason, unless it is the stand-in; an action that demands a reason never has one."""
+    """Return the stored reason, or "" if it is only the action's label used as a default.
+
+    An action that requires a reason never has the default.
+    """
     is_demanded = code in _ACTIONS and _ACTIONS[code].needs_reason
     return reason if is_demanded or reason != action_label else ""

@@ -1,6 +1,7 @@
-"""Adopted links (履歴の追認): links that a wrong key signed, vouched for by a later link under the ward's key.
+"""Reads adoptions (履歴の追認): links of the audit chain that vouch for earlier links signed with a wrong key.
 
-An adoption is a link without a history row. It names the digests of the links that it adopts, which stay as they are.
+An adoption is signed with the ward's key and has no history row. It lists the digests of the adopted links, which stay
+unchanged.
 """
 
 import json
@@ -13,17 +14,17 @@ TABLE = "history_adoption"
 
 
 def digests() -> set[str]:
-    """The digests of all adopted links."""
+    """Return the digests of the audit chain's adopted links: those signed with a wrong key and vouched for later."""
     return {digest for values in _adoptions() for digest in values["digests"]}
 
 
 def key_names() -> set[str]:
-    """The names of the keys that signed them."""
+    """Return the names of the wrong keys that signed the audit chain's adopted links."""
     return {values["key"] for values in _adoptions()}
 
 
 def _adoptions() -> list[dict[str, Any]]:
-    """Only those count that one of the ward's keys has signed."""
+    """Return the stored values of every adoption link that is intact and signed with one of the ward's keys."""
     return [
         json.loads(link.content)["values"]
         for link in Link.objects.filter(table=TABLE)

@@ -1,4 +1,7 @@
-"""履歴の錨: how long the chain was at a time and how it ended, signed; kept elsewhere, it shows a cut end."""
+"""Anchors (検証用ハッシュ値): signed records of the audit chain's length and last digest at a moment.
+
+An anchor stored outside the database reveals links that were later cut off the end of the chain.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -13,12 +16,14 @@ from nerima_core.history import signing
 from nerima_core.history.errors import DomainError
 from nerima_core.history.links import Link
 
-PRINTED_LENGTH = 32  # digits of the digest on paper: 128 bits, which nobody hits by trying
+PRINTED_LENGTH = 32  # hex digits of the digest that are printed: 128 bits, too many to match by brute force
 _GROUP = 4
 
 
 class NotAnAnchor(DomainError):
-    """錨でないもの: the text is none, was changed, or was signed by nobody whom the ward knows."""
+    """Raised when a text is not a valid anchor of the audit chain: malformed, altered, or signed with an
+    unknown key.
+    """
 
     def __init__(self) -> None:
         super().__init__("検証用ハッシュ値として読み取れないか、このシステムの鍵で署名されていません。")
@@ -26,7 +31,9 @@ class NotAnAnchor(DomainError):
 
 @dataclass(frozen=True)
 class Anchor:
-    """履歴の錨: `count` links, the last with the digest `head`."""
+    """A checkpoint of the audit chain (検証用ハッシュ値): at time `at` it had `count` links, the last with digest
+    `head`.
+    """
 
     count: int
     head: str
@@ -34,26 +41,29 @@ class Anchor:
 
     @classmethod
     def now(cls, at: datetime) -> Self:
-        """The chain as it stands."""
+        """Return an anchor for the audit chain's current end, timestamped `at`."""
         last = Link.objects.order_by("-sequence").first()
         return cls(last.sequence if last else 0, last.digest if last else "", at.isoformat(timespec="seconds"))
 
     @property
     def signed(self) -> str:
-        """A few short lines, to be printed, mailed or kept as a file."""
+        """The anchor as five lines of text that end with a signature, to be printed, mailed or saved as a file."""
         text = f"履歴の件数: {self.count}\n末尾: {self.head}\n日時: {self.at}\n"
         return f"{text}鍵: {signing.key_name()}\n署名: {signing.sign(text)}\n"
 
     @property
     def printed(self) -> str:
-        """One line for the foot of a sheet; `is_in_chain` takes its two figures back."""
+        """The anchor as one line for a printed sheet's footer; "" for an empty chain.
+
+        `is_in_chain` verifies the count and the digest that it shows.
+        """
         groups = [self.head[start : start + _GROUP] for start in range(0, PRINTED_LENGTH, _GROUP)]
         day = format_date(timezone.localdate(datetime.fromisoformat(self.at)))
         return f"{day}の履歴{self.count:,}件　末尾 {' '.join(groups)}" if self.count else ""
 
     @classmethod
     def read(cls, text: str) -> Self:
-        """The anchor that `signed` wrote. Raises NotAnAnchor."""
+        """Parse and verify an anchor from the text that `signed` produced. Raises NotAnAnchor."""
         lines = [line.partition(": ") for line in text.strip().splitlines()]
         if [name for name, _, _ in lines] != ["履歴の件数", "末尾", "日時", "鍵", "署名"]:
             raise NotAnAnchor
@@ -65,13 +75,18 @@ class Anchor:
 
 
 def is_in_chain(count: int, head: str) -> bool:
-    """Whether link number `count` still begins with `head`, the digits that a sheet shows, with blanks or without."""
+    """Return whether the digest of link number `count` in the audit chain begins with `head`.
+
+    `head` is the digits printed on a sheet, with or without spaces.
+    """
     digits = "".join(head.split()).lower()
     return len(digits) >= PRINTED_LENGTH and Link.objects.filter(sequence=count, digest__startswith=digits).exists()
 
 
 def keep(anchor: Anchor) -> None:
-    """Put `anchor` beside the database, where who has only that cannot follow."""
+    """Write the signed anchor to the file `settings.HISTORY_ANCHOR`, out of reach of someone with only
+    database access.
+    """
     path = Path(settings.HISTORY_ANCHOR)
     path.parent.mkdir(parents=True, exist_ok=True)
     new = path.with_suffix(".new")
@@ -80,7 +95,7 @@ def keep(anchor: Anchor) -> None:
 
 
 def kept() -> Anchor | None:
-    """The anchor that `keep` put there last; None where there is none yet. Raises NotAnAnchor."""
+    """Return the anchor saved in the file `settings.HISTORY_ANCHOR`, or None if there is none. Raises NotAnAnchor."""
     try:
         return Anchor.read(Path(settings.HISTORY_ANCHOR).read_text(encoding="utf-8"))
     except FileNotFoundError:

@@ -1,4 +1,4 @@
-"""What the trail says of a row under review: why it was filed, who handed it on, and who approved it."""
+"""Reads from the audit trail why a row under review was filed, who submitted it, and who approved it."""
 
 from collections.abc import Collection, Sequence
 
@@ -17,7 +17,11 @@ def _typed(action: str, reason: str) -> str:
 
 
 def change_reasons(versions: Sequence[TrackedModel]) -> list[Line]:
-    """Those with which these drafts of a 変更 were begun, each once; a query for each table."""
+    """Return a (label, reason) line for each distinct reason that was entered when these change (変更) drafts were
+    begun.
+
+    Takes one query per table.
+    """
     reasons: list[str] = []
     for model in dict.fromkeys(type(one) for one in versions):
         begun = model.history.filter(id__in=[one.pk for one in versions if type(one) is model], history_type="+")
@@ -27,7 +31,10 @@ def change_reasons(versions: Sequence[TrackedModel]) -> list[Line]:
 
 
 def as_returned[Row: TrackedModel](rows: Sequence[Row], returns: Collection[str]) -> dict[Row, Row]:
-    """Return each row as it stood at the last of the actions `returns`; a query for each table."""
+    """Return a dict from each row to its state when it was last sent back (差戻し) by one of the actions `returns`.
+
+    Rows that were never sent back are omitted. Takes one query per table.
+    """
     found: dict[Row, Row] = {}
     for model in dict.fromkeys(type(row) for row in rows):
         by_key = {row.pk: row for row in rows if type(row) is model}
@@ -40,9 +47,11 @@ def as_returned[Row: TrackedModel](rows: Sequence[Row], returns: Collection[str]
 def approval_lines(
     row: TrackedModel, *, hands_on: Collection[str], approves: str, returns: Collection[str] = ()
 ) -> list[Line]:
-    """Describe its last handing on in one query, since a return makes earlier approvals void. A draft has none.
+    """Return (label, text) lines that say who last submitted the row and who approved it; `[]` for a draft.
 
-    The last of the actions `returns` follows with its reason, against which the reviewer reads the changes.
+    `hands_on`, `approves` and `returns` are the action codes for submitting, approving and sending back. A return voids
+    earlier approvals. The last return is appended with its reason, so that the reviewer can check the changes against
+    it. Takes one query.
     """
     if (status := row.serializable_value("status")) == "draft":
         return []
@@ -50,7 +59,8 @@ def approval_lines(
     lines: list[Line] = []
     approval = "承認待ち" if status == "awaiting_head" else "なし（このシステムでは承認を経ていません）"
     for action, name, when, reason in writes.values_list(*_TOLD):
-        text = f"{name}（{moment_text(when)}）\n{_typed(action, reason)}".strip()  # the reason names a 決裁 on paper
+        # the reason records any approval (決裁) on paper
+        text = f"{name}（{moment_text(when)}）\n{_typed(action, reason)}".strip()
         if action in returns:
             return [*lines, (LAST_RETURN, text)]
         if action == approves:

@@ -6,7 +6,7 @@ from django.db.models.signals import post_migrate, pre_migrate
 
 
 class HistoryConfig(AppConfig):
-    """履歴: the append-only trail of every register."""
+    """The app for the append-only audit trail (履歴) of every tracked table."""
 
     name = "nerima_core.history"
     verbose_name = "履歴"
@@ -25,7 +25,11 @@ def _put_triggers_away(using: str, **kwargs: Any) -> None:
 
 
 def _close_the_trail(using: str, **kwargs: Any) -> None:
-    """Every table of the trail refuses changes from here on; what stood before there was a chain is its beginning."""
+    """Install the triggers that make the audit trail's tables append-only, after a migration.
+
+    If the chain is empty, the existing history rows become its first links. The primary keys of deleted rows are also
+    reserved.
+    """
     from nerima_core.history import chain, deleted_rows, triggers
     from nerima_core.history.links import Link
 

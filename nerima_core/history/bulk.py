@@ -1,7 +1,7 @@
-"""まとめて書く: many rows of one table with their history rows, in a few statements. The only writes in bulk.
+"""Writes many rows of one tracked table, with their history rows, in a few statements. No other bulk write is allowed.
 
-For imports: row by row each write costs two statements and a transaction of its own. What `save_as` guarantees holds
-here too: an actor, a reason, one history row for each row, all or nothing.
+Imports use it, since `save_as` costs two statements and a transaction per row. The guarantees are the same: an actor, a
+reason, one history row for each row, all or nothing.
 """
 
 from collections.abc import Sequence
@@ -16,14 +16,14 @@ from nerima_core.history.chain import await_link
 from nerima_core.history.signals import describe, rows_written
 from nerima_core.history.write_context import Actor, WriteContext, writing
 
-BATCH = 500  # rows a statement; SQLite allows 32,766 parameters
+BATCH = 500  # rows per statement; SQLite allows 32,766 parameters
 
 
 @transaction.atomic
 def create_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str = "") -> None:
-    """Insert `rows`, new ones of one table that were cleaned already, as `actor` for `action`; fills their keys.
+    """Bulk-insert new, already validated rows of one model, with their history rows, and set their primary keys.
 
-    Raises ReasonRequired, and IntegrityError for what the database refuses; then none of them is there.
+    Raises ReasonRequired or IntegrityError, in which case nothing is saved.
     """
     if rows:
         write = WriteContext(actor, action, actions.reason_or_label(action, reason))
@@ -34,7 +34,10 @@ def create_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str
 
 @transaction.atomic
 def save_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str = "") -> None:
-    """Write every field of `rows`, standing ones of one table that were cleaned already. Raises as `create_all_as`."""
+    """Bulk-update every field of existing, already validated rows of one model, and write their history rows.
+
+    Raises ReasonRequired or IntegrityError, in which case nothing is saved.
+    """
     if rows:
         write = WriteContext(actor, action, actions.reason_or_label(action, reason))
         key = rows[0]._meta.pk.name
@@ -49,7 +52,10 @@ def save_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str =
 
 @transaction.atomic
 def delete_all_as(rows: Sequence[models.Model], actor: Actor, *, action: str, reason: str = "") -> None:
-    """Delete `rows` of one table; their last history rows hold all that they said. Only for a strike-out."""
+    """Delete rows of one model, keeping their last values in the audit trail.
+
+    Use it only for a strike-out (取消し) of rows that were registered by mistake.
+    """
     if rows:
         _leave_trail(rows, WriteContext(actor, action, actions.reason_or_label(action, reason)), "-")
         doomed: models.QuerySet = models.QuerySet(type(rows[0])).filter(pk__in=[row.pk for row in rows])
@@ -57,7 +63,11 @@ def delete_all_as(rows: Sequence[models.Model], actor: Actor, *, action: str, re
 
 
 def _leave_trail(rows: Sequence[Any], write: WriteContext, kind: str) -> None:
-    """A strike-out destroys the key at once, so its reason stays in clear: nothing else says why the rows are gone."""
+    """Write a history row of type `kind` ("+", "~" or "-") for each row, and send `rows_written`.
+
+    A deletion's reason is never encrypted: a strike-out destroys the case key, and nothing else says why the rows are
+    gone.
+    """
     no_op_saves.release(write.action)
     is_keyed = kind != "-" and write.reason != actions.label(write.action)
     for key, group in groupby(rows, lambda row: row.text_key if is_keyed else None):
@@ -67,7 +77,7 @@ def _leave_trail(rows: Sequence[Any], write: WriteContext, kind: str) -> None:
 
 
 def _copy(rows: Sequence[Any], write: WriteContext, kind: str, *, is_keyed: bool) -> None:
-    """One history row for each, copied within the database: it has all the values already."""
+    """Insert a history row for each row with INSERT … SELECT, since the database already has the values."""
     model: Any = rows[0].history.model
     entry = model(history_date=timezone.now(), history_type=kind, history_user_id=write.actor.pk)
     describe(entry, write, rows[0] if is_keyed else None)

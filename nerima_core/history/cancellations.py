@@ -1,4 +1,7 @@
-"""Reads from the trail that an accepted version was called off. Its row alone looks like a withdrawn draft."""
+"""Reads from the audit trail whether an accepted version was cancelled (取りやめ).
+
+The version's own row looks the same as a withdrawn draft.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -17,7 +20,7 @@ ACTIONS = (CALL_OFF_START, LATE_CALL_OFF, STRIKE_DUPLICATE)
 
 
 class State(Protocol):
-    """This is what a history row of any version has."""
+    """The attributes that a history row of any version model has."""
 
     action: str
     history_date: datetime
@@ -28,7 +31,10 @@ class State(Protocol):
 
 @dataclass(frozen=True)
 class CallOff:
-    """取りやめ: `event` was to happen on `planned_on`, and was called off on `on`."""
+    """The cancellation (取りやめ) of an accepted version.
+
+    `event` (its start, change or end) was planned for `planned_on`, and was cancelled on `on`.
+    """
 
     event: str
     planned_on: date | None
@@ -37,14 +43,14 @@ class CallOff:
 
     @property
     def label(self) -> str:
-        """Return the words for a chip, or for the mark on a sheet."""
+        """A short label for the cancellation, for a status chip or the mark on a sheet."""
         if self.is_duplicate:
             return "重複した登録の取消し"
         return f"{self.event}の取りやめ"
 
     @property
     def sentence(self) -> str:
-        """Return the note for the staff's page."""
+        """A sentence for the staff's page that says what was cancelled and when."""
         if self.is_duplicate:
             return f"重複した登録のため、{format_date(self.on)}に取り消されました。"
         since = f"{format_date(self.planned_on)}からの" if self.planned_on else ""
@@ -52,7 +58,7 @@ class CallOff:
 
 
 def call_off_in(states: Sequence[State]) -> CallOff | None:
-    """Return the call-off that still holds after the history rows of one version, which come oldest first."""
+    """Return the cancellation still in effect after one version's history rows (oldest first), or None."""
     found = None
     planned_on = None
     for before, after in pairwise(states):

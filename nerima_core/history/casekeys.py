@@ -1,10 +1,10 @@
-"""案件ごとの鍵: personal data of residents stands encrypted, one key per case; erasing the key erases the data.
+"""Per-case encryption keys (案件の鍵) for residents' personal data. Erasing a case's key erases its data.
 
-History rows copy the encrypted text, so that 廃棄 (destroying the key) makes every copy unreadable while the trail
-stays whole, row for row (docs/decisions/0017).
+History rows copy the ciphertext, so disposal (廃棄) of the key makes every copy unreadable while the audit trail keeps
+all its rows (docs/decisions/0017).
 
-The keys stand in the database encrypted themselves, under the ward's keys of `settings.CASE_KEYS`, which lie outside of
-it: whoever has the database alone, or a copy of it, reads nothing.
+The case keys are themselves stored encrypted with the ward's keys, `settings.CASE_KEYS`, which are kept outside the
+database. So the database alone, or a copy of it, reveals nothing.
 """
 
 import hmac
@@ -21,28 +21,28 @@ _CHECKPOINT_WAIT = 2000  # milliseconds; while a checkpoint waits for readers, n
 
 
 class CaseKeyErased(DomainError):
-    """廃棄済み: the data was encrypted with a key that has been destroyed."""
+    """Raised on using a case's encryption key after it was destroyed in a disposal (廃棄)."""
 
     def __init__(self) -> None:
         super().__init__("保存期間の満了により廃棄したため、内容は閲覧できません。")
 
 
 class WardKeyMissing(DomainError):
-    """区の鍵の不足: none of the ward's keys opens this case."""
+    """Raised when no key in `settings.CASE_KEYS` can decrypt a case key or other stored data."""
 
     def __init__(self) -> None:
         super().__init__("CASE_KEYS のいずれの鍵でも復号できません。システムの管理者に連絡してください。")
 
 
 def new_secret() -> bytes:
-    """The key of a new case, under the first of the ward's keys."""
+    """Generate a key for a new case, and return it encrypted with the first key in `settings.CASE_KEYS`."""
     return _ward_keys().encrypt(Fernet.generate_key())
 
 
 class CaseKey(models.Model):
-    """案件の鍵: encrypts and decrypts the personal data of one case until it is erased.
+    """The key (案件の鍵) that encrypts and decrypts one case's personal data until it is erased.
 
-    Not tracked: a history row would keep the very key that erasure must destroy.
+    It has no audit trail, because a history row would keep the very key that erasure must destroy.
     """
 
     # Encrypted under the ward's keys.
@@ -63,33 +63,39 @@ class CaseKey(models.Model):
         return f"鍵{self.pk}" + ("（廃棄済み）" if self.erased_at else "")
 
     def encrypt(self, text: str) -> str:
-        """`text` as a token that only this key reads. Raises CaseKeyErased, WardKeyMissing."""
+        """Encrypt the text with this case key, and return the token. Raises CaseKeyErased, WardKeyMissing."""
         return self._fernet().encrypt(text.encode()).decode("ascii")
 
     def decrypt(self, token: str) -> str:
-        """What `encrypt` was given. Raises CaseKeyErased, WardKeyMissing."""
+        """Decrypt a token with this case key, and return the text. Raises CaseKeyErased, WardKeyMissing."""
         return self._fernet().decrypt(token.encode("ascii")).decode()
 
     def encrypt_bytes(self, content: bytes) -> bytes:
-        """As `encrypt`, of a file."""
+        """Encrypt a file's content with this case key. Raises CaseKeyErased, WardKeyMissing."""
         return self._fernet().encrypt(content)
 
     def decrypt_bytes(self, token: bytes) -> bytes:
-        """What `encrypt_bytes` was given. Raises CaseKeyErased, WardKeyMissing."""
+        """Decrypt a file's content with this case key. Raises CaseKeyErased, WardKeyMissing."""
         return self._fernet().decrypt(token)
 
     def digest(self, content: bytes) -> str:
-        """HMAC-SHA-256 of `content`: once the key is erased, nobody can try a guess against it. Raises as `decrypt`."""
-        derived = hmac.digest(self._own_key(), b"digest", "sha256")  # no key serves two algorithms
+        """Return the hex HMAC-SHA-256 of `content` under this case key. Raises CaseKeyErased, WardKeyMissing.
+
+        Once the key is erased, nobody can test a guess against the digest.
+        """
+        derived = hmac.digest(self._own_key(), b"digest", "sha256")  # derived, so that no key serves two algorithms
         return hmac.digest(derived, content, "sha256").hex()
 
     def erase(self, at: datetime) -> None:
-        """廃棄: destroy the key; irreversible."""
+        """Destroy the case key irreversibly (廃棄), and save `at` as the time of erasure."""
         self.secret, self.erased_at = None, at
         self.save()
 
     def rewrap(self) -> None:
-        """鍵のかけ直し: under the first of the ward's keys; what it encrypts stays as it is. Raises as `decrypt`."""
+        """Re-encrypt this case key with the first key in `settings.CASE_KEYS`, and save it.
+
+        The case's data is unchanged. Raises CaseKeyErased, WardKeyMissing.
+        """
         self.secret = _ward_keys().encrypt(self._own_key())
         self.save(update_fields=["secret"])
 
@@ -106,7 +112,7 @@ class CaseKey(models.Model):
 
 
 def count_unopened() -> int:
-    """How many keys that are not erased none of the ward's keys opens."""
+    """Count the unerased case keys that no key in `CASE_KEYS` can decrypt."""
     count = 0
     for key in CaseKey.objects.exclude(secret=None).iterator():
         try:
@@ -117,7 +123,7 @@ def count_unopened() -> int:
 
 
 def opens_any() -> bool | None:
-    """Whether the ward's keys open a case key; None where there is none to try."""
+    """Return whether `CASE_KEYS` can decrypt at least one case key, or None if there is no unerased key to try."""
     answer = None
     for key in CaseKey.objects.exclude(secret=None).order_by("pk").iterator(50):
         try:
@@ -130,24 +136,30 @@ def opens_any() -> bool | None:
 
 
 def bind_ward_keys() -> None:
-    """Leave a key that belongs to no case, unless one opens already: other ward keys are told by it from now on."""
+    """Create a case key that belongs to no case, unless `CASE_KEYS` already decrypts one.
+
+    This ties the database to the current `CASE_KEYS`, so that wrong keys are detected later.
+    """
     if not opens_any():
         CaseKey.objects.create()
 
 
 def purge_erased(now: datetime) -> None:
-    """Remove the former rows of erased keys from the database's files. Raises DomainError."""
+    """Remove leftover copies of erased case keys from the database's files. Raises DomainError if SQLite is busy."""
     if not CaseKey.objects.filter(erased_at__lte=now).exists():
         return
     if connection.vendor == "sqlite":
         _empty_write_ahead_log()
         return
     with connection.cursor() as cursor:
-        cursor.execute("SELECT history_purge_keys()")  # rewrites the table as its owner, whoever serves
+        cursor.execute("SELECT history_purge_keys()")  # runs as the table's owner, whichever database role calls it
 
 
 def _empty_write_ahead_log() -> None:
-    """`secure_delete` overwrites a key only in a new page of the log. The file and older pages of the log keep it."""
+    """Checkpoint and truncate SQLite's write-ahead log. Raises DomainError if a reader blocks that.
+
+    `secure_delete` overwrites a key only in a new page of the log; the database file and older pages still have it.
+    """
     with connection.cursor() as cursor:
         (usual_wait,) = cursor.execute("PRAGMA busy_timeout").fetchone()
         cursor.execute(f"PRAGMA busy_timeout = {_CHECKPOINT_WAIT}")
@@ -160,22 +172,22 @@ def _empty_write_ahead_log() -> None:
 
 
 def encrypt(text: str) -> str:
-    """`text` under the first of the ward's keys: for what belongs to no case."""
+    """Encrypt a text that belongs to no case with the first key in `settings.CASE_KEYS`."""
     return encrypt_bytes(text.encode()).decode("ascii")
 
 
 def decrypt(token: str) -> str:
-    """What `encrypt` was given. Raises WardKeyMissing."""
+    """Decrypt a token with the keys in `settings.CASE_KEYS`, and return the text. Raises WardKeyMissing."""
     return decrypt_bytes(token.encode("ascii")).decode()
 
 
 def encrypt_bytes(content: bytes) -> bytes:
-    """As `encrypt`, of a file."""
+    """Encrypt bytes that belong to no case with the first key in `settings.CASE_KEYS`."""
     return _ward_keys().encrypt(content)
 
 
 def decrypt_bytes(token: bytes) -> bytes:
-    """What `encrypt_bytes` was given. Raises WardKeyMissing."""
+    """Decrypt bytes with the keys in `settings.CASE_KEYS`. Raises WardKeyMissing."""
     try:
         return _ward_keys().decrypt(token)
     except InvalidToken as wrong:
@@ -186,15 +198,18 @@ _more: list[Callable[[], int]] = []
 
 
 def also_rewrap(call: Callable[[], int]) -> None:
-    """Have `case_keys rewrap` put other rows under the first key too; `call` does it and says how many they were."""
+    """Register a callback for the `case_keys rewrap` command.
+
+    It must re-encrypt its own rows with the first key in `CASE_KEYS`, and return their number.
+    """
     _more.append(call)
 
 
 def rewrap_others() -> int:
-    """Do what was registered; answers how many rows it was. Raises WardKeyMissing."""
+    """Run the registered re-encryption callbacks, and return the total number of rows. Raises WardKeyMissing."""
     return sum(call() for call in _more)
 
 
 def _ward_keys() -> MultiFernet:
-    """The first encrypts, each of them decrypts."""
+    """Return a MultiFernet of `settings.CASE_KEYS`: the first key encrypts, and any of them decrypts."""
     return MultiFernet([Fernet(key) for key in settings.CASE_KEYS])

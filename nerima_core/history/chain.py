@@ -1,7 +1,7 @@
-"""鎖をつなぐ: the history rows of a transaction get their links as its last act before the commit.
+"""Appends a signed link to the audit chain for each of a transaction's history rows, just before the commit.
 
-So there is no history row without a link, and no moment in between. Only then is the chain locked, when the transaction
-asks for no other lock any more: writers wait for one another a moment, and never in a circle.
+So no committed history row ever lacks a link. The chain is locked last, when the transaction needs no further locks, so
+writers wait for one another only briefly and cannot deadlock on it.
 """
 
 import json
@@ -27,22 +27,28 @@ _BATCH = 500
 
 @cache
 def tables() -> dict[str, Any]:
-    """The history models by the name of their table. Callers must not modify the result."""
+    """Return a dict from table name to history model. Callers must not modify it."""
     return {model._meta.db_table: model for model in apps.get_models() if hasattr(model, "tracked_fields")}
 
 
 def await_link(model: Any, rows: Collection[int]) -> None:
-    """The history rows of `model` with these keys are linked when the transaction ends."""
+    """Queue the history rows of `model` with these primary keys, to be added to the audit chain before the commit."""
     connection.unlinked.setdefault(model, {}).update(dict.fromkeys(rows))  # type: ignore[attr-defined]
 
 
 def link(using: BaseDatabaseWrapper, unlinked: Mapping[Any, Collection[int]]) -> None:
-    """Write the links of these history rows, by model, as they stand; what a savepoint took back is passed over."""
+    """Append a link to the audit chain for each history row in `unlinked`, a dict from model to primary keys.
+
+    Rows that a savepoint rolled back are skipped.
+    """
     append(using, _contents(unlinked))
 
 
 def append(using: BaseDatabaseWrapper, contents: Iterable[tuple[str, int, str]]) -> None:
-    """Write a link for each (table, row, content), inside a transaction. Raises WrongKeys."""
+    """Append a signed link to the audit chain for each (table, row, content). Call it inside a transaction.
+
+    Raises WrongKeys.
+    """
     with using.cursor() as cursor:
         if using.vendor == "postgresql":
             cursor.execute("SELECT pg_advisory_xact_lock(%s)", [_LOCK])
@@ -71,7 +77,10 @@ _INSERT = 'INSERT INTO {} ("{}") VALUES ({})'.format(  # noqa: S608
 
 
 def _require_keys(using: Any, *, is_usual: bool) -> None:
-    """The case keys are checked once for each connection: that takes a query of its own."""
+    """Raise WrongKeys if the signing key or the case keys do not match the database.
+
+    The case keys are checked only once per connection, because that takes a query.
+    """
     if not is_usual and (problem := keys.history_key_problem()):
         raise keys.WrongKeys(problem)
     if using.checked_case_keys != settings.CASE_KEYS:
@@ -88,7 +97,7 @@ def _contents(unlinked: Mapping[Any, Collection[int]]) -> Iterator[tuple[str, in
 
 
 def contents_of(model: Any, rows: Sequence[int]) -> Iterator[tuple[int, str]]:
-    """The key and the canonical form of these history rows, in the order of their keys."""
+    """Yield (primary key, canonical JSON) for each of these history rows, in primary key order."""
     names = _names(model)
     found = _values(model).filter(pk__in=rows)
     # On PostgreSQL an iterator takes a server-side cursor, and most transactions write one row of a table.
@@ -98,18 +107,21 @@ def contents_of(model: Any, rows: Sequence[int]) -> Iterator[tuple[int, str]]:
 
 @cache
 def _values(model: Any) -> Any:
-    """Never evaluated itself: resolving the names of all columns costs more than fetching a row."""
+    """Return a cached base queryset of the history model's primary key and all its columns.
+
+    Filter it rather than evaluate it. It is cached because resolving the column names costs more than fetching a row.
+    """
     return models.QuerySet(model).order_by("pk").values_list("pk", *_names(model))
 
 
 def content_of(table: str, row: int, values: Mapping[str, Any]) -> str:
-    """正規形: JSON with sorted names and without blanks, the same for the same row on both databases."""
+    """Return a history row's canonical form: compact JSON with sorted keys, identical on SQLite and PostgreSQL."""
     content = {"table": table, "row": row, "values": values}
     return json.dumps(content, ensure_ascii=False, sort_keys=True, separators=(",", ":"), default=_plain)
 
 
 def _plain(value: Any) -> str:
-    """What JSON has no form for: a partial date, the token of a page, a day or a moment."""
+    """Convert a UUID, partial date, date or datetime to a string for JSON."""
     if isinstance(value, UUID):
         return str(value)
     return value.serialise() if isinstance(value, PartialDate) else value.isoformat()

@@ -1,4 +1,4 @@
-"""変更の記録: a row's history as a person reads it, field by field in Japanese labels."""
+"""Turns a row's audit trail into readable entries, field by field with Japanese labels."""
 
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
@@ -18,7 +18,7 @@ from nerima_core.history.versions import VersionModel
 
 @dataclass(frozen=True)
 class Change:
-    """One field that a write changed; both sides as a person reads them."""
+    """One field that a write changed: its label, and its old and new value as display text."""
 
     label: str
     before: str
@@ -27,9 +27,10 @@ class Change:
 
 @dataclass(frozen=True)
 class HistoryEntry:
-    """One write: when, who, what, why, and the fields it changed (`SHOWN_AT_CREATION` for the row's first).
+    """One write in a row's history: when, who, what, why, and the fields that it changed.
 
-    `row` is the tracked row, `before` and `after` are its history rows.
+    A row's first entry lists its `SHOWN_AT_CREATION` fields. `row` is the tracked row; `before` and `after` are its
+    history rows.
     """
 
     when: datetime
@@ -47,13 +48,13 @@ class HistoryEntry:
 
     @property
     def typed_reason(self) -> str:
-        """Empty where nobody gave one."""
+        """The reason that the user entered for this write, or "" if none was given."""
         return actions.typed_reason(self.action, self.action_label, self.reason)
 
 
-# Columns that follow from the write itself; a reader wants the fields of the form.
+# Bookkeeping columns that are never listed as changes; readers want the form's fields.
 UNREAD_FIELDS = {"lock", "text_digest", "token", "undo_log", "coverage", "unaffected_coverage", "change_rows"}
-# These repeat other fields as JSON. A row's own page has the step and its reason, and only the auditor reads them.
+# These repeat other fields as JSON. A row's own page shows the step and its reason; only the auditor sees these.
 _SNAPSHOT_FIELDS = {"published_facts", "waived_updates"}
 
 
@@ -62,11 +63,11 @@ def entries(
     subjects: Mapping[models.Model, str] | None = None,
     reword: Callable[[HistoryEntry], HistoryEntry] = lambda entry: entry,
 ) -> list[HistoryEntry]:
-    """The history of `rows` (tracked instances), newest first. One query for each table that they stand in.
+    """Return the history entries of the tracked `rows`, newest first, with one query per table.
 
-    With `subjects`, the words for each row, what one request wrote by one action is one entry about several rows.
-    `reword` gets each row's entry before that.
-    Names behind foreign keys are asked only where `rows` do not bring them along (`select_related`).
+    `subjects` maps rows to display names. If it is given, what one request wrote by one action is merged into one
+    entry. `reword` can alter each entry before the merge. Foreign keys cost further queries unless `rows` have loaded
+    them (`select_related`).
     """
     rows = list(rows)
     trails = trails_of(rows)
@@ -75,7 +76,7 @@ def entries(
         trail = _last_of_each_step(trails[type(row), row.pk])
         names = Names(row)
         subject = (subjects or {}).get(row, row.trail_subject)  # type: ignore[attr-defined]
-        # A clock that was set back does not turn the order round.
+        # Keeps the order of the entries even if the clock was set back.
         reached = accumulate((written.history_date for written in trail), max)
         for before, after, at in zip([None, *trail], trail, reached, strict=False):
             found.append((at, after.history_id, reword(_entry(row, before, after, names, subject))))
@@ -86,7 +87,10 @@ def entries(
 
 
 def _last_of_each_step(trail: list[Any]) -> list[Any]:
-    """A step may save a row several times. The row's first write always stays."""
+    """Drop all but the last of consecutive history rows written by one step of a request.
+
+    The first row always stays.
+    """
 
     def step(written: Any) -> tuple[object, ...]:
         return written.request_id, written.history_user_id, written.action, written.history_change_reason
@@ -99,7 +103,10 @@ def _last_of_each_step(trail: list[Any]) -> list[Any]:
 
 
 def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
-    """What each second history row of `pairs` changed in the first; in None, what was first written."""
+    """Return the changed fields for each (before, after) pair of history rows.
+
+    Where `before` is None, the initial values are listed.
+    """
     pairs = list(pairs)
     if not pairs:
         return []
@@ -113,7 +120,7 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
 
 
 def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
-    """The history rows of each row, oldest first."""
+    """Return a dict from (model, primary key) to that row's history rows, oldest first."""
     keys: dict[Any, list[Any]] = {}
     for row in rows:
         keys.setdefault(type(row), []).append(row.pk)
@@ -125,7 +132,10 @@ def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
 
 
 def _grouped(found: list[tuple[datetime, int, HistoryEntry]]) -> list[HistoryEntry]:
-    """One entry for each request and action; what no request wrote (a command) stays by itself."""
+    """Merge the history entries into one per request and action, newest first.
+
+    Entries without a request stay separate.
+    """
     main: dict[tuple[str, int], HistoryEntry] = {}
     for *_, entry in found:
         if not actions.is_accessory(entry.action):
@@ -143,12 +153,15 @@ def _grouped(found: list[tuple[datetime, int, HistoryEntry]]) -> list[HistoryEnt
 
 
 def _telling(parts: list[HistoryEntry]) -> list[HistoryEntry]:
-    """Leave out the rows of which a step only renewed the bookkeeping, if it did more."""
+    """Drop the entries that changed only bookkeeping fields, unless that would leave none."""
     return [part for part in parts if part.changes or not part.after.instance_type.BOOKKEEPING] or parts
 
 
 def joined(parts: list[HistoryEntry]) -> HistoryEntry:
-    """The parts as one; a change that is the same on all of them is told once, others with the row's words."""
+    """Merge the history entries of several rows into one entry.
+
+    A change common to all the rows is listed once. Any other is labelled with the names of its rows.
+    """
     if len(parts) == 1:
         return parts[0]
     subjects = list(dict.fromkeys(part.subject for part in parts))
@@ -184,7 +197,7 @@ def _entry(row: models.Model, before: Any, after: Any, names: Names, subject: st
 
 
 def bookkeeping_of(model: Any) -> set[str]:
-    """Return the names of the fields that only the stored values show."""
+    """Return the names of the model's fields that a page's history omits: bookkeeping fields and JSON snapshots."""
     return {*_SNAPSHOT_FIELDS, *model.BOOKKEEPING}
 
 
@@ -197,7 +210,10 @@ def _first_values(after: Any, names: Names) -> list[Change]:
 
 
 def _changes_on_page(row: models.Model, before: Any, after: Any, names: Names) -> list[Change]:
-    """The end of a setting's period is shown as its form asks for it."""
+    """Return the changes between two history rows as a page's history shows them.
+
+    The end of a setting's period is shown as its last day, the way its form has it.
+    """
     old, new = (getattr(state, inclusive_end_dates.STORED, None) for state in (before, after))
     if old == new or isinstance(row, VersionModel):
         return _changes(before, after, names, bookkeeping_of(after.instance_type))
@@ -211,10 +227,11 @@ def _changes_on_page(row: models.Model, before: Any, after: Any, names: Names) -
 
 def _changes(before: Any, after: Any, names: Names, without: Collection[str] = ()) -> list[Change]:
     changed = []
-    is_deleted = after.history_type == "-"  # such a row repeats the last values
+    is_deleted = after.history_type == "-"  # a deletion's history row repeats the last values
     for field in after.tracked_fields:
         old, new = getattr(before, field.attname, None), getattr(after, field.attname)
-        if states := after.instance_type.PROPOSED_IN.get(field.name):  # shown with the step that settles it
+        # a proposed value is shown with the step that finalizes it
+        if states := after.instance_type.PROPOSED_IN.get(field.name):
             old = None if getattr(before, "status", None) in states else old
             new = old if after.status in states else new
         if is_deleted:
@@ -228,12 +245,15 @@ def _changes(before: Any, after: Any, names: Names, without: Collection[str] = (
 
 
 def label_of(model: Any, field: models.Field) -> str:
-    """Return the label that a change of `field` has."""
+    """Return the field's label in a history: the model's `TRAIL_LABELS` entry, or else the verbose name."""
     return str(model.TRAIL_LABELS.get(field.name, field.verbose_name))
 
 
 def words_between(history: Any, before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Change]:
-    """Where two canonical forms (history.chain.content_of) of a row of the table `history` differ."""
+    """Return the fields that differ between two dicts of a row's canonical values (see `history.chain.content_of`).
+
+    `history` is the history model that the row belongs to.
+    """
     live, fields = history.instance_type, {field.attname: field for field in history._meta.concrete_fields}
     fields |= {field.attname: field for field in live._meta.concrete_fields if field.attname in fields}
     names = Names(live())
@@ -245,19 +265,22 @@ def words_between(history: Any, before: Mapping[str, Any], after: Mapping[str, A
 
 
 def text_of(row: models.Model, field: models.Field) -> str:
-    """The present value of a field, as its history would show it."""
+    """Return the field's current value on the row, formatted as in its history."""
     return Names(row).shown(field, field.value_from_object(row))
 
 
 def _plain(value: object) -> str:
-    """Named lists, such as the answers to choices, one a line."""
+    """Return the value as text. A dict of lists, such as the answers to choices, gets one line per key."""
     if isinstance(value, dict) and all(isinstance(one, list) for one in value.values()):
         return "\n".join(f"{name}：{'、'.join(map(str, one))}" for name, one in value.items())
     return str(value)
 
 
 class Names:
-    """Texts of values; the names behind foreign keys are those that `row` has at hand, others are asked once each."""
+    """Formats field values for display in a history, and caches the names of the rows that foreign keys point to.
+
+    Related rows already loaded on `row` cost no query. Any other is fetched once.
+    """
 
     def __init__(self, row: models.Model | None = None) -> None:
         self._known: dict[tuple[type, Any], str] = {}
@@ -271,12 +294,12 @@ class Names:
                 )
 
     def learn(self, model: Any, keys: Collection[Any]) -> None:
-        """Ask for the names of many rows at once."""
+        """Fetch and cache the display names of the model's rows with these primary keys, in bulk."""
         found = deleted_rows.in_bulk(model, [key for key in keys if (model, key) not in self._known])
         self._known |= {(model, key): str(target) for key, target in found.items()}
 
     def shown(self, field: models.Field, value: Any) -> str:
-        """`value` of `field` as a person reads it; an empty text for nothing."""
+        """Return a value of the field as display text, or "" if it is empty."""
         if value in (None, "", {}):
             return ""
         if field.remote_field is not None:
@@ -296,7 +319,7 @@ class Names:
         texts = getattr(field.model, "CODE_LISTS", {}).get(field.name, {})
         value = value.split(",") if texts and isinstance(value, str) else value
         if isinstance(value, list):
-            # What a check of the trail found is a list of rows, each of several texts.
+            # The findings of an audit trail verification are a list of dicts of texts.
             return "、".join(
                 " ".join(map(str, item.values())) if isinstance(item, dict) else str(texts.get(item, item))
                 for item in value

@@ -1,4 +1,4 @@
-"""The system check that `migrate` and `check --database default` run on the keys."""
+"""The system check of the signing and encryption keys, run by `migrate` and `check --database default`."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -10,5 +10,8 @@ from nerima_core.history import keys
 
 @register(Tags.database)
 def check_keys(databases: Sequence[str] | None = None, **kwargs: Any) -> list[CheckMessage]:
-    """Warnings only: `migrate` signs nothing, and a restore is rehearsed without the ward's keys."""
+    """Return warnings about audit links and case keys that were made with unknown keys.
+
+    They are never errors: `migrate` signs nothing, and a restore is rehearsed without the ward's keys.
+    """
     return [Warning(line, id="history.W001") for line in keys.warnings()] if databases else []

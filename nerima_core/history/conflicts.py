@@ -1,4 +1,6 @@
-"""編集の競合: what two people wrote, field by field, for every form that saves with a `lock`."""
+"""Helpers for edit conflicts (編集の競合) in forms with optimistic locking: compare the user's input with what is
+saved.
+"""
 
 from collections.abc import Callable, Iterable, Mapping
 from copy import copy
@@ -11,13 +13,13 @@ from django.core.exceptions import ValidationError
 from nerima_core.common.field_values import one_text
 from nerima_core.history.errors import DomainError, StaleEdit
 
-# (name of a field, its value) → the value as a person reads it
+# (field name, value) → the value as display text
 Shown = Callable[[str, Any], str]
 
 
 @dataclass(frozen=True)
 class Difference:
-    """One line that differs between two states: its label, and both as a person reads them."""
+    """One field that differs between two states: its label, and both values as display text."""
 
     label: str
     before: str
@@ -25,7 +27,7 @@ class Difference:
 
 
 def in_words(code_lists: Mapping[str, Mapping[str, str]]) -> Shown:
-    """Values as text, the codes of ticked boxes in the words that `code_lists` has for a field."""
+    """Return a function that formats a field's value as text, giving a list of codes their labels from `code_lists`."""
 
     def shown(name: str, value: Any) -> str:
         if value is None:
@@ -39,7 +41,10 @@ def in_words(code_lists: Mapping[str, Mapping[str, str]]) -> Shown:
 
 
 def conflicts(form: forms.BaseForm, current: Any, names: Iterable[str], shown: Shown) -> list[Difference]:
-    """Those fields of `names` in which the valid `form` (after) differs from the row as it stands saved (before)."""
+    """Return a Difference for each field in `names` whose value in the valid form differs from the saved row `current`.
+
+    `before` is the saved value, and `after` the form's.
+    """
     found = []
     for name in names:
         if name not in form.cleaned_data:
@@ -51,7 +56,7 @@ def conflicts(form: forms.BaseForm, current: Any, names: Iterable[str], shown: S
 
 
 def refuse(form: forms.BaseForm, stale: StaleEdit) -> None:
-    """Tell the bound `form` that somebody saved in between; the next attempt counts from what stands now."""
+    """Add the edit conflict error to the bound form, and update its `lock` so that the next submission can be saved."""
     form.add_error(None, str(stale))
     again: Any = form.data.copy()  # type: ignore[attr-defined]
     if hasattr(stale.current, "lock"):
@@ -60,9 +65,12 @@ def refuse(form: forms.BaseForm, stale: StaleEdit) -> None:
 
 
 def refuse_form(form: forms.BaseForm, stale: StaleEdit, fresh: forms.BaseForm) -> list[Difference]:
-    """As `refuse`; answers every box that differs from `fresh`, the same form, unbound, of the row as it stands."""
+    """Add the edit conflict error to the bound form, update its locks, and return the fields that conflict.
+
+    `fresh` is the same form, unbound, with the currently saved values.
+    """
     refuse(form, stale)
-    for name in form.fields:  # of a row that is saved together with another, the other's too
+    for name in form.fields:  # also update the lock of any row that is saved together with this one
         if name.endswith("_lock") and name in fresh.fields:
             form.data[name] = _bound_field(fresh, name).value()  # type: ignore[index]  # a copy since `refuse`
     return differing_fields(form, fresh)
@@ -80,19 +88,22 @@ def differing_fields(form: forms.BaseForm, fresh: forms.BaseForm) -> list[Differ
 
 
 def reopened(form: forms.BaseForm, shown: Mapping[str, Any]) -> forms.BaseForm:
-    """The form as it opens, unbound, with `shown` in its boxes; for `refuse_form`."""
+    """Return an unbound copy of the form with `shown` as its initial values, to pass to `refuse_form`."""
     fresh = copy(form)
     fresh.is_bound, fresh.data, fresh.initial = False, {}, dict(shown)
     return fresh
 
 
 def _bound_field(form: forms.BaseForm, name: str) -> forms.BoundField:
-    """Not `form[name]`: a copy of a form shares the cached bound fields of the original."""
+    """Return a new BoundField for the field. `form[name]` would not do: a copied form shares the original's cache."""
     return form.fields[name].get_bound_field(form, name)
 
 
 def _was_shown(form: forms.BaseForm, name: str) -> bool:
-    """Whether the page that was sent had the box; a tick box that is not ticked is not sent."""
+    """Return whether the submitted page displayed the field; hidden and file fields never count.
+
+    A checkbox is assumed to have been shown, since an unchecked one is not submitted.
+    """
     field = form.fields[name]
     if field.widget.is_hidden or isinstance(field, forms.FileField):
         return False
@@ -100,7 +111,7 @@ def _was_shown(form: forms.BaseForm, name: str) -> bool:
 
 
 def _is_same(form: forms.BaseForm, fresh: forms.BaseForm, name: str) -> bool:
-    """Whether two texts are one value in two spellings, as a day is in 和暦 and in the calendar."""
+    """Return whether the field cleans to the same value in both forms, as an era date (和暦) and its ISO form do."""
     field = form.fields[name]
     try:
         return bool(field.clean(form[name].data) == field.clean(_bound_field(fresh, name).value()))
@@ -109,7 +120,7 @@ def _is_same(form: forms.BaseForm, fresh: forms.BaseForm, name: str) -> bool:
 
 
 def tell(form: forms.BaseForm, refusal: DomainError | ValidationError) -> None:
-    """What a service refuses: at its field where the form has it, else above the form."""
+    """Add a service's error to the form: to the field that it names if the form has it, else as a non-field error."""
     if isinstance(refusal, DomainError):
         form.add_error(None, str(refusal))
         return

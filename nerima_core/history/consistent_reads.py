@@ -1,4 +1,4 @@
-"""同じ時点の読取り: long reads that see the database as it was when they began, while others go on writing."""
+"""Lets a long read see the database as it was when the read began, while others keep writing."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -9,9 +9,9 @@ from django.db import connection, transaction
 
 @contextmanager
 def snapshot() -> Iterator[None]:
-    """All reads inside see one moment and keep no writer waiting; nothing may be written.
+    """Run the block in a transaction whose reads all see one moment and block no writer. The block must not write.
 
-    Inside a transaction that is open already it changes nothing.
+    Inside a transaction that is already open, this does nothing.
     """
     if connection.in_atomic_block:
         yield
@@ -20,7 +20,7 @@ def snapshot() -> Iterator[None]:
             cursor.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY")
             yield
     else:
-        connection.ensure_connection()  # which reads the setting that is put aside here
+        connection.ensure_connection()  # connecting sets `transaction_mode`, so it must come before the override
         sqlite: Any = connection
         mode, sqlite.transaction_mode = sqlite.transaction_mode, "DEFERRED"
         try:

@@ -1,4 +1,4 @@
-"""Rows that were struck out (history.bulk.delete_all_as), and that only the trail still holds."""
+"""Handles rows that were deleted by `history.bulk.delete_all_as`, and that remain only in the audit trail."""
 
 from collections.abc import Collection, Iterable
 
@@ -7,13 +7,17 @@ from django.db.models import ForeignKey, Model
 
 
 def in_bulk(model: type[Model], keys: Collection[int]) -> dict[int, Model]:
-    """As Django's; a deleted row is given as it last was, for reading only."""
-    rows, named_with = model._base_manager.all(), getattr(model, "NAMED_WITH", ())  # the rows that its `__str__` reads
+    """Return a dict from primary key to row, like `QuerySet.in_bulk`, but including deleted rows.
+
+    A deleted row is rebuilt from the audit trail as it last was, and is for reading only.
+    """
+    # the relations that its `__str__` reads
+    rows, named_with = model._base_manager.all(), getattr(model, "NAMED_WITH", ())
     found = (rows.select_related(*named_with) if named_with else rows).in_bulk(keys)
     gone = set(keys) - found.keys() - {None}
     if gone and (history := getattr(model, "history", None)):
         last = {entry.id: entry.instance for entry in history.filter(id__in=gone, history_type="-")}
-        # Its name may be that of a row that went with it.
+        # A deleted row's `__str__` may read a related row that was deleted with it.
         for field in model._meta.concrete_fields if last else ():
             if isinstance(field, ForeignKey) and field.related_model is not model:
                 targets = in_bulk(field.related_model, {field.value_from_object(row) for row in last.values()} - {None})
@@ -24,9 +28,10 @@ def in_bulk(model: type[Model], keys: Collection[int]) -> dict[int, Model]:
 
 
 def reserve_keys(connection: BaseDatabaseWrapper, models: Iterable[tuple[type[Model], str]]) -> None:
-    """Keep a new row from inheriting a deleted row's history; `models` come with their history's table.
+    """Stop SQLite from reusing a deleted row's primary key, which would give a new row that row's history.
 
-    SQLite forgets the highest key that it gave when a migration rebuilds the table.
+    `models` pairs each model with its history table's name. SQLite forgets the highest key that it assigned when a
+    migration rebuilds the table.
     """
     if connection.vendor == "sqlite":
         with connection.cursor() as cursor:

@@ -1,7 +1,7 @@
-"""Reasons and notes that are encrypted where their row has a `text_key`, and that code reads like any other text.
+"""Reasons and notes that are stored encrypted if their row has a `text_key`, and that code reads like any other text.
 
-A ciphertext names its key, so its copies in the history, the chain and the auditor's index open without their row.
-What a row without a key or an earlier release has stored stays readable as it is (docs/decisions/0017).
+A ciphertext names its key, so its copies in the history, the chain and the auditor's index can be decrypted without
+their row. Plain text stored by a row without a key, or by an earlier release, stays readable (docs/decisions/0017).
 """
 
 import re
@@ -22,24 +22,30 @@ _TOKEN = re.compile(rf"{PREFIX}([0-9]{{1,18}}):(gAAAA[\w=-]+)", re.ASCII)
 
 
 class Decrypted(str):
-    """A text with the ciphertext that is stored for it; STAND_IN where its key is erased or does not open."""
+    """A decrypted text that keeps its ciphertext in `token`.
+
+    It is STAND_IN if the key is erased or cannot decrypt it.
+    """
 
     token: str
 
 
 def is_clear(stored: str | None) -> bool:
-    """Whether a column's stored value can be read without a key."""
+    """Return whether a stored value is plain text: not empty, not a ciphertext, and not the placeholder for one."""
     return bool(stored) and stored != STAND_IN and not _TOKEN.fullmatch(stored or "")
 
 
 def encrypted(text: str, row: models.Model) -> str:
-    """What to store for `text`. After an erasure only the system still writes, and in clear. Raises WardKeyMissing."""
+    """Return `text` encrypted with the row's `text_key`, or unchanged if the row has no key. Raises WardKeyMissing.
+
+    With an erased key the text is also left unencrypted; only the system writes to an erased case.
+    """
     key: CaseKey | None = getattr(row, "text_key", None) if is_clear(text) else None
     return text if key is None or key.erased_at else f"{PREFIX}{key.pk}:{key.encrypt(PREFIX + text)}"
 
 
 def decrypted(values: Iterable[str]) -> dict[str, Decrypted]:
-    """The texts of those stored values that are ciphertexts, after one query at most."""
+    """Return a dict from each ciphertext among the stored values to its decrypted text, with at most one query."""
     tokens = [found for value in values if (found := _TOKEN.fullmatch(value))]
     keys = CaseKey.objects.in_bulk({int(found[1]) for found in tokens})
     texts = {}
@@ -54,7 +60,7 @@ def decrypted(values: Iterable[str]) -> dict[str, Decrypted]:
 
 
 def prefetch(rows: Sequence[models.Model], name: str) -> None:
-    """Decrypt the column `name` of a list's rows at once, rather than with a query for each."""
+    """Decrypt the column `name` of all the rows in place, with one query instead of one per row."""
     texts = decrypted(vars(row)[name] or "" for row in rows)
     for row in rows:
         vars(row)[name] = texts.get(vars(row)[name], vars(row)[name])
@@ -73,17 +79,23 @@ class _Attribute(DeferredAttribute):
 
 
 class KeyedTextField(models.TextField):
-    """The attribute is the text; the database, `values()` and serializers have the ciphertext."""
+    """A TextField that is stored encrypted if its row has a `text_key`.
+
+    The model attribute is the plain text. The database, `values()` and serializers have the ciphertext.
+    """
 
     descriptor_class = _Attribute
 
     def deconstruct(self) -> tuple[str, str, Sequence[object], dict[str, object]]:
-        """In a migration an ordinary column."""
+        """Deconstruct as a plain TextField for migrations."""
         name, _, args, kwargs = super().deconstruct()
         return name, "django.db.models.TextField", args, kwargs
 
     def pre_save(self, model_instance: models.Model, add: bool) -> str | None:
-        """Only a tracked write encrypts: a row that is restored or moved must stay equal to its history."""
+        """Return the value to store, encrypting it only during a tracked write such as `save_as`.
+
+        A row that is restored or moved must stay equal to its history.
+        """
         text = self.value_from_object(model_instance)
         if text and current_write() and (token := encrypted(text, model_instance)) != text:
             setattr(model_instance, self.attname, token)
@@ -91,16 +103,19 @@ class KeyedTextField(models.TextField):
         return text
 
     def get_prep_value(self, value: object) -> object:
-        """A text that was copied from another row, as into a history row, keeps its ciphertext."""
+        """Prepare the value for the database.
+
+        A decrypted text, as copied into a history row, is stored as its ciphertext.
+        """
         return super().get_prep_value(getattr(value, "token", value))
 
     def value_from_object(self, obj: models.Model) -> str | None:  # type: ignore[override]  # the stubs leave _GT open
-        """As it is stored."""
+        """Return the value as it is stored, without decrypting it."""
         value = vars(obj)[self.attname] if self.attname in vars(obj) else getattr(obj, self.attname)
         return getattr(value, "token", value)
 
 
 @cache
 def keyed_columns(model: type[models.Model]) -> dict[str, str]:
-    """Their labels by name."""
+    """Return a dict from name to label of the model's KeyedTextFields."""
     return {one.name: str(one.verbose_name) for one in model._meta.fields if isinstance(one, KeyedTextField)}

@@ -1,4 +1,4 @@
-"""What the trail refuses, with a message for people."""
+"""DomainError, the base of user-facing errors, and the exceptions raised by writes to tracked models."""
 
 from collections.abc import Sequence
 
@@ -7,11 +7,11 @@ from django.db import IntegrityError, models
 
 
 class DomainError(Exception):
-    """業務上の誤り: base of every error that a person caused and can mend; its text is Japanese and fit to be shown."""
+    """Base of every error that a user caused and can correct. Its message is in Japanese and fit to be shown."""
 
-    is_passing = False  # whether the same may succeed soon, without anybody mending anything
-    default_message = ""  # of an error that is raised without arguments
-    template = ""  # of an error that is raised with the values for its `{}`
+    is_passing = False  # whether the error is temporary, so that a retry may succeed without any fix
+    default_message = ""  # used if the error is raised without arguments
+    template = ""  # if set, the message is this with the error's arguments in its `{}`
 
     def __init__(self, *args: object) -> None:
         if self.template:
@@ -20,30 +20,30 @@ class DomainError(Exception):
 
 
 class WriteWithoutActor(RuntimeError):
-    """A tracked row was about to be written outside `save_as`: a fault of the programme, never of its user."""
+    """Raised when a tracked row is written outside `save_as`. This is a programming error, never the user's."""
 
 
 class TrailIsAppendOnly(RuntimeError):
-    """A history row was about to be changed or deleted."""
+    """Raised on an attempt to change or delete a row of the audit trail."""
 
 
 class NothingIsDeleted(RuntimeError):
-    """A tracked row was about to be deleted; registers end entries with a date and a reason instead."""
+    """Raised on an attempt to delete a tracked row. Register entries are ended with a date and a reason instead."""
 
 
 class IssuedIsFrozen(RuntimeError):
-    """A sheet that went out was about to be changed: a fault of the programme, never of its user."""
+    """Raised on an attempt to change a document that has been issued. This is a programming error, never the user's."""
 
 
 class ReasonRequired(DomainError):
-    """理由の未記入: the action demands a typed reason."""
+    """Raised when an action requires a reason and the user entered none."""
 
     def __init__(self, label: str) -> None:
         super().__init__(f"「{label}」には理由の記入が必要です。")
 
 
 class StaleEdit(DomainError):
-    """編集の競合: somebody saved since the form was opened. `current` is the row as it stands now."""
+    """Raised when somebody else saved the row after the form was opened. `current` is the row as it is stored."""
 
     def __init__(self, current: object) -> None:
         self.current = current
@@ -53,7 +53,10 @@ class StaleEdit(DomainError):
 
 
 class StalePage(DomainError):
-    """古い画面からの操作: what the page showed has changed. `changes` (history.changes.Change) say how, where known."""
+    """Raised when an action is submitted from a page whose content has changed since it was opened.
+
+    `changes` lists the differences (`history.changes.Change`), where they are known.
+    """
 
     words = "この画面を開いた後に、内容が変わりました。操作は未実行です。最新の内容を確認して、再度操作してください。"
 
@@ -63,7 +66,10 @@ class StalePage(DomainError):
 
 
 def in_words(row: models.Model, refusal: IntegrityError) -> Exception:
-    """The ValidationError of the check constraint of `row` that refused a write; else the refusal itself."""
+    """Return a ValidationError with the message of the row's check constraint that caused the IntegrityError.
+
+    If no check constraint matches, return the IntegrityError itself.
+    """
     for constraint in row._meta.constraints:
         if isinstance(constraint, models.CheckConstraint) and constraint.name in str(refusal):
             return ValidationError(constraint.get_violation_error_message())

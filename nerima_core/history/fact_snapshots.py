@@ -1,8 +1,8 @@
-"""The facts that something prepared was made from, compared with the present ones.
+"""Detects that the facts from which a document was prepared have since changed.
 
 A draft, a renewed sheet or an agenda declares its facts, the addressee first, and stores their snapshot whenever it is
-drafted or takes the new facts. It compares when it is shown, approved or issued. A change of a fact that it
-does not declare goes unnoticed:
+drafted or refreshed. It compares them when it is shown, approved or issued. A change to an undeclared fact goes
+unnoticed:
 
     facts = [Fact("partner", "委託先", partner.name), Fact("ends", "契約の終期", format_date(last_day))]
     row.made_from = snapshot(facts)           # a JSONField
@@ -10,11 +10,11 @@ does not declare goes unnoticed:
     require_unchanged(found)                  # raises FactsChanged
 
 Personal facts are either passed with their case's `key`, and then stored as keyed digests, or their snapshot is stored
-encrypted. Without a snapshot nothing differs: for a row of an earlier release, pass one of what the row itself proves.
+encrypted. Without a snapshot no change is reported, so for a row of an earlier release, build one from the row itself.
 
-The comparison sees that a text differs, but not what the change means: where that matters, the form that edits the
-fact asks. It also rewrites nothing: where a copy must change at once, a service writes it. A sheet, an agenda and
-minutes store no snapshot, since the trail shows which of their words were copied and which were typed.
+The comparison sees that a text differs, but not what the change means; where that matters, the form that edits the fact
+asks the user. It also rewrites nothing: where a copy must change at once, a service writes it. A sheet, an agenda and
+minutes store no snapshot, since the audit trail shows which of their text was copied and which was entered.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -23,14 +23,17 @@ from dataclasses import dataclass
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.errors import DomainError
 
-Snapshot = dict[str, list[str]]  # by name: the label, and the value or its digest
-REFRESH = "最新の内容を反映"  # the label of the button that takes the new facts
+Snapshot = dict[str, list[str]]  # a fact's name → its label, and its value or the value's digest
+REFRESH = "最新の内容を反映"  # the label of the button that updates a document with the current facts
 _MOST_NAMED, _WAY_OUT = 8, f"「{REFRESH}」を押してください。"
 
 
 @dataclass(frozen=True)
 class Fact:
-    """`name` is stored and stays the same in later releases; neither it nor `label` names a person."""
+    """One value that a document was prepared from.
+
+    `name` is stored and must stay the same in later releases. Neither it nor `label` may name a person.
+    """
 
     name: str
     label: str
@@ -39,7 +42,10 @@ class Fact:
 
 @dataclass(frozen=True)
 class ChangedFact:
-    """`before` and `after` are both empty where the values are not to be shown."""
+    """A fact that changed after a document was prepared.
+
+    `before` and `after` are both empty if the values are hidden.
+    """
 
     label: str
     before: str = ""
@@ -47,7 +53,10 @@ class ChangedFact:
 
 
 class FactsChanged(DomainError):
-    """The message has the labels only, because it may be stored in a cookie or a log."""
+    """Raised when facts that a document was prepared from have changed; `found` lists them.
+
+    The message has only their labels, because it may be stored in a cookie or a log.
+    """
 
     found: Sequence[ChangedFact] = ()
 
@@ -57,14 +66,17 @@ class FactsChanged(DomainError):
 
 
 def snapshot(facts: Iterable[Fact], key: CaseKey | None = None) -> Snapshot:
-    """What to store, as JSON. Raises CaseKeyErased."""
+    """Return the facts as a dict to store as JSON, with digests in place of values if `key` is given.
+
+    Raises CaseKeyErased.
+    """
     return {fact.name: [fact.label, key.digest(fact.value.encode()) if key else fact.value] for fact in facts}
 
 
 def changes(
     stored: Mapping[str, Sequence[str]] | None, facts: Iterable[Fact], key: CaseKey | None = None
 ) -> list[ChangedFact]:
-    """The facts that differ, in their order; none once `key` is erased.
+    """Return the facts whose value differs from the `stored` snapshot; `[]` without a snapshot or if `key` is erased.
 
     Only names on both sides are compared, so a later release can add a fact. Declare a list as one fact.
     """
@@ -78,12 +90,12 @@ def changes(
 
 
 def summary(found: Iterable[ChangedFact]) -> str:
-    """One sentence without values, for a task, a notification or a refusal."""
+    """Return one sentence that names the changed facts without their values, for a task, a notification or an error."""
     labels = list(dict.fromkeys(one.label for one in found))
     return f"作成した後に、{'、'.join(labels[:_MOST_NAMED])}{'など' if labels[_MOST_NAMED:] else ''}が変わりました。"
 
 
 def require_unchanged(found: Sequence[ChangedFact]) -> None:
-    """Raises FactsChanged."""
+    """Raise FactsChanged if `found` has any changed fact."""
     if found:
         raise FactsChanged(found)

@@ -1,4 +1,4 @@
-"""見つかったことの中身: where two sides of a fault say different things, field by field as a person reads them."""
+"""Shows, field by field, how a row that failed the audit trail's verification differs from what was written."""
 
 import json
 from typing import Any
@@ -12,7 +12,10 @@ from nerima_core.history.verification import CHANGED, DIFFERS, Fault
 
 
 def differences(fault: Fault) -> list[Change]:
-    """`before`: what the application wrote; `after`: what stands there now. Empty for a fault that has no two sides."""
+    """Return the fields in which a tampered row differs from what the application wrote.
+
+    `before` is the written value, and `after` the stored one. Returns `[]` for a fault that is not about a changed row.
+    """
     if fault.row is None or fault.what not in (CHANGED, DIFFERS):
         return []
     if fault.what == CHANGED:
@@ -23,13 +26,13 @@ def differences(fault: Fault) -> list[Change]:
         model = next(one for one in tables().values() if one.instance_type._meta.db_table == fault.table)
         found = _last_and_live(model, fault.row)
     if len(found) != 2:
-        return []  # put right, or gone, since it was found
+        return []  # one side is missing since the fault was found
     before, after = (json.loads(content)["values"] for content in found)
     return words_between(model, before, after)
 
 
 def _last_and_live(history: Any, row: int) -> list[str]:
-    """The canonical forms of the last history row and of the row of the register."""
+    """Return the canonical JSON of a row's last history row, followed by that of the live row."""
     live = history.instance_type
     names = [field.attname for field in history.tracked_fields]
     last: models.QuerySet = models.QuerySet(history).filter(**{live._meta.pk.attname: row}).order_by("-pk")[:1]

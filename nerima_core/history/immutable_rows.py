@@ -1,4 +1,4 @@
-"""発出ずみの行の固定: what went out stays as it is, whatever code asks for a change."""
+"""A base model whose rows cannot be changed once they are issued (発出)."""
 
 from typing import Any
 
@@ -9,13 +9,13 @@ from nerima_core.history.models import TrackedModel
 
 
 class FrozenOnceIssued(TrackedModel):
-    """Base of the tables whose rows go out: with a `status` that says 「issued」 from then on."""
+    """Abstract model whose rows cannot be saved again once their stored `status` is "issued"."""
 
     class Meta:
         abstract = True
 
     def save(self, *args: Any, **kwargs: Any) -> None:
-        """Nothing of what went out is changed. Raises IssuedIsFrozen."""
+        """Save the row, or raise IssuedIsFrozen if it is already stored as issued."""
         went_out = Q(pk=self.pk, status="issued")
         if not self._state.adding and type(self).objects.filter(went_out).exists():
             raise IssuedIsFrozen(str(self))

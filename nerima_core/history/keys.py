@@ -1,6 +1,7 @@
-"""Whether the keys of this process are those of its database (鍵の照合).
+"""Checks that this process's signing and encryption keys are the ones that its database was written with.
 
-A link that is signed with another key cannot be taken back, so the check comes before every write and every start.
+A link signed with a wrong key cannot be removed from the audit chain, so the check precedes every write and every
+start.
 """
 
 from dataclasses import dataclass
@@ -19,12 +20,15 @@ _FROM_SERVICE = (
 
 
 class WrongKeys(DatabaseError):
-    """鍵の不一致. A DatabaseError, because Django rolls a failed commit back for no other."""
+    """Raised when the configured signing or encryption keys do not match the database.
+
+    It is a DatabaseError, because Django rolls back a failed commit for no other exception.
+    """
 
 
 @dataclass(frozen=True)
 class Signer:
-    """A key that signed `count` links, from number `first` to `last`."""
+    """A key that signed `count` links of the audit chain, from number `first` to `last`."""
 
     key: str
     count: int
@@ -33,28 +37,35 @@ class Signer:
 
 
 def problems() -> list[str]:
-    """Why this process must not write, a message for each key; none for a database without tables."""
+    """Return a message for each of HISTORY_KEY and CASE_KEYS that is missing or does not match the database.
+
+    Returns `[]` for a database without tables.
+    """
     if not _has_tables():
         return []
     return [message for message in (history_key_problem(), case_keys_problem()) if message]
 
 
 def require_fitting() -> None:
-    """Raise WrongKeys unless both keys fit."""
+    """Raise WrongKeys unless both HISTORY_KEY and CASE_KEYS match the database."""
     if found := problems():
         raise WrongKeys("".join(found))
 
 
 def require_history_key() -> None:
-    """Raise WrongKeys unless the signing key fits: for what signs without writing to the trail."""
+    """Raise WrongKeys unless HISTORY_KEY matches the database.
+
+    It is for code that signs without writing to the trail.
+    """
     if _has_tables() and (problem := history_key_problem()):
         raise WrongKeys(problem)
 
 
 def history_key_problem() -> str:
-    """Why HISTORY_KEY does not fit; "" when it does.
+    """Return a message if HISTORY_KEY is missing or does not match the database, else "".
 
-    It fits an empty trail, a trail that it has signed, and one whose keys are all in HISTORY_PUBLIC_KEYS (a rotation).
+    It matches an empty audit trail, one that it has signed, and one whose keys are all in HISTORY_PUBLIC_KEYS (a
+    rotation).
     """
     links, own = Link.objects.order_by("sequence").values_list("key", flat=True), signing.key_name()
     first = links.first()
@@ -75,12 +86,18 @@ def history_key_problem() -> str:
 
 
 def is_usual_signer(first: str, last: str) -> bool:
-    """The common case, told from the keys of the first and the last link alone."""
+    """Return whether the current key signed the audit chain's last link and a known key its first.
+
+    `first` and `last` are the key names on those two links. This is the quick check for the common case.
+    """
     return last == signing.key_name() and first in signing.known_keys()
 
 
 def case_keys_problem() -> str:
-    """Why CASE_KEYS do not fit; "" when they open a case key, or the database holds none."""
+    """Return a message if CASE_KEYS is missing or decrypts no case key, else "".
+
+    A database without case keys passes.
+    """
     if "CASE_KEYS" in settings.MISSING_KEYS:
         return _problem("CASE_KEYS", "暗号化の鍵（CASE_KEYS）がありません。")
     if casekeys.opens_any() is not False:
@@ -94,7 +111,7 @@ def case_keys_problem() -> str:
 
 
 def foreign_signers() -> list[Signer]:
-    """The unknown keys with links in the trail that nobody has adopted."""
+    """Return the unknown keys that signed links of the audit chain which have not been adopted (追認)."""
     links = Link.objects.exclude(key__in=signing.known_keys())
     groups = links.values("key").annotate(count=Count("pk"), first=Min("pk"), last=Max("pk")).order_by("first")
     signers = [Signer(**group) for group in groups]
@@ -103,7 +120,10 @@ def foreign_signers() -> list[Signer]:
 
 
 def warnings() -> list[str]:
-    """What other keys have left in a database whose keys fit."""
+    """Return warnings about audit links signed with unknown keys, and about case keys that cannot be decrypted.
+
+    Returns `[]` if the configured keys do not match the database at all; `problems` reports that.
+    """
     if not _has_tables() or problems():
         return []
     found = [

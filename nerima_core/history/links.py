@@ -1,4 +1,4 @@
-"""履歴の鎖: every history row has a link that holds what it said, tied to the link before it and signed."""
+"""The model of the audit chain: each history row has a signed link that records its content and the previous digest."""
 
 from typing import Any
 
@@ -8,10 +8,10 @@ from nerima_core.history.errors import TrailIsAppendOnly
 
 
 class Link(models.Model):
-    """鎖の環: one for each history row, written when its transaction ends.
+    """A signed link of the audit trail's hash chain: one for each history row, written just before the commit.
 
-    `content` is the canonical form of the row (history.chain.content_of) as it was: fields that are added, renamed or
-    dropped later leave it as it is.
+    `content` is the row's canonical form (`history.chain.content_of`) at that time. Adding, renaming or dropping fields
+    later does not change it.
     """
 
     sequence = models.BigIntegerField("番号", primary_key=True)
@@ -32,9 +32,9 @@ class Link(models.Model):
         return f"{self.sequence}　{self.table} {self.row}"
 
     def save(self, *args: Any, **kwargs: Any) -> None:
-        """Refused: history.chain writes the links, and nobody after it."""
+        """Always raise TrailIsAppendOnly. Only `history.chain` writes links."""
         raise TrailIsAppendOnly(type(self).__name__)
 
     def delete(self, *args: Any, **kwargs: Any) -> Any:
-        """Refused."""
+        """Always raise TrailIsAppendOnly."""
         raise TrailIsAppendOnly(type(self).__name__)

@@ -1,15 +1,17 @@
-"""保存回数: the row that somebody opened is the row that is saved."""
+"""Optimistic locking by a count of saves (保存回数)."""
 
 from nerima_core.history.errors import StaleEdit
 
 
 class CountedSaves:
-    """For tables with a column `lock`, the number of saves that a form carries with it."""
+    """Mixin for optimistic locking on models with a `lock` column: a count of saves that a form submits
+    with its data.
+    """
 
     lock: int
 
     def check_lock(self, lock: int) -> None:
-        """Raise StaleEdit unless `lock` is the number this row still carries; then count the coming save."""
+        """Raise StaleEdit unless `lock` equals the row's count of saves; then increment the count. Does not save."""
         if lock != self.lock:
             raise StaleEdit(self)
         self.lock += 1

@@ -23,13 +23,13 @@ from nerima_core.history.models import TrackedWrites
 from nerima_core.history.page_tokens import Opening
 from nerima_core.history.write_context import current_request_id
 
-IsGuarded = Callable[[Model, str], bool]  # by the row and the name of its column
+IsGuarded = Callable[[Model, str], bool]  # (row, field name) → whether that field is protected
 
 _guard: ContextVar[tuple[Opening, IsGuarded] | None] = ContextVar("history_overwrites", default=None)
 
 
 class LostUpdate(StaleEdit):
-    """The message names what `stored` holds in the columns that the save would have replaced."""
+    """Raised when a save would overwrite values stored after the form was opened. The message shows those values."""
 
     def __init__(self, stored: Model, columns: list[Field]) -> None:
         super().__init__(stored)
@@ -40,7 +40,11 @@ class LostUpdate(StaleEdit):
 
 @contextmanager
 def guard(request: HttpRequest, is_guarded: IsGuarded) -> Iterator[None]:
-    """In the block `save_as` raises LostUpdate, under the service's own locks."""
+    """Within the block, make `save_as` raise LostUpdate rather than overwrite a value stored after the page was opened.
+
+    `is_guarded` selects the fields. The check runs under the service's own locks. Raises StalePage without a valid page
+    token.
+    """
     opening = page_tokens.sent_opening(request)
     if opening is None:
         raise StalePage
@@ -59,7 +63,10 @@ def _check_before_saving(instance: Model, **kwargs: object) -> None:
 
 
 def check(row: Model) -> None:
-    """Raise LostUpdate if a `guard` forbids saving `row` as it is."""
+    """Raise LostUpdate if saving the row would overwrite a value stored after the page was opened.
+
+    It does nothing outside a `guard` block.
+    """
     current = _guard.get()
     if current is None or row._state.adding:
         return
@@ -82,11 +89,15 @@ def check(row: Model) -> None:
 
 
 def _is_replaced(column: Field[Any, Any], shown: Model | None, stored: Model, saved: Model) -> bool:
-    """`shown` is None where the row was added after the form was opened."""
+    """Return whether `saved` would overwrite a change to the column that somebody made between `shown` and `stored`.
+
+    `shown` is None if the row was added after the form was opened.
+    """
     before = getattr(shown, column.attname) if shown else column.get_default()
     present = getattr(stored, column.attname)
     ours = getattr(saved, column.attname)
-    if all(isinstance(value, dict) for value in (before, present, ours)):  # cells share it: choices, custom fields
+    # several form fields share one JSON column: choices, custom fields
+    if all(isinstance(value, dict) for value in (before, present, ours)):
         return any(_is_lost(before.get(key), present.get(key), ours.get(key)) for key in {*before, *present})
     return _is_lost(before, present, ours)
 

@@ -1,4 +1,4 @@
-"""Gives each request an id that its history rows carry, and watches whether its saves change anything."""
+"""Middleware that gives each request an id for its history rows, and tracks whether its saves change anything."""
 
 import uuid
 
@@ -10,11 +10,15 @@ from nerima_core.history.write_context import request_id
 
 
 class RequestIdMiddleware(Middleware):
-    """One random id a request; it also stands in the answer's `X-Request-ID`, for the log and for support calls."""
+    """Middleware that gives each request a random id for its history rows, and enables skipping no-op saves.
+
+    The id is also sent in the response's `X-Request-ID`, for the log and for support calls.
+    """
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         value = uuid.uuid4().hex
-        request.META["REQUEST_ID"] = value  # for the log, whose line on a refusal is written after all this
+        # for the log line about an error response, which is written after this middleware
+        request.META["REQUEST_ID"] = value
         with request_id(value), no_op_saves.watching():
             response = self.get_response(request)
         response.headers["X-Request-ID"] = value

@@ -1,4 +1,4 @@
-"""履歴: the base of every register table and of every history row."""
+"""The base classes of every tracked model and of every history row in the audit trail (履歴)."""
 
 from collections.abc import Collection, Mapping, Sequence
 from functools import cache
@@ -30,7 +30,7 @@ __all__ = [
 
 
 class TrailQuerySet(HistoricalQuerySet):
-    """Reads of history rows; whatever would change them is refused."""
+    """A QuerySet of history rows whose updates, deletes and bulk writes raise TrailIsAppendOnly."""
 
     def _refuse(self, *args: Any, **kwargs: Any) -> Any:
         raise TrailIsAppendOnly(self.model.__name__)
@@ -39,17 +39,20 @@ class TrailQuerySet(HistoricalQuerySet):
 
 
 class TrailManager(HistoryManager):
-    """simple-history's, whose class is made once and not anew for each row that is written."""
+    """simple-history's manager, with its generated class cached instead of rebuilt for each row that is written."""
 
     @classmethod
     @cache
     def from_queryset(cls, queryset_class: type[models.QuerySet], class_name: str | None = None) -> Any:
-        """As every manager's."""
         return super().from_queryset(queryset_class, class_name)
 
 
 class Trail(models.Model):
-    """履歴の行: what simple-history keeps, and who did it as text that no later deletion or renaming can change."""
+    """Abstract base of the history rows, which adds the action, the actor and the request id to simple-history's
+    columns.
+
+    The actor is stored as text, so that no later deletion or renaming can change it.
+    """
 
     action = models.CharField("操作", max_length=60)
     action_label = models.CharField("操作の名称", max_length=100)
@@ -64,18 +67,18 @@ class Trail(models.Model):
         abstract = True
 
     def save(self, *args: Any, **kwargs: Any) -> None:
-        """Insert only; a row that stands is never written again."""
+        """Insert the history row. Raises TrailIsAppendOnly if it is already stored."""
         if not self._state.adding:
             raise TrailIsAppendOnly(type(self).__name__)
         super().save(*args, **kwargs)
 
     def delete(self, *args: Any, **kwargs: Any) -> Any:
-        """Refused."""
+        """Always raise TrailIsAppendOnly."""
         raise TrailIsAppendOnly(type(self).__name__)
 
 
 class TrackedQuerySet(models.QuerySet):
-    """Reads of a register; writes that would leave no history row are refused (simple-history skips them)."""
+    """A QuerySet of a tracked model that raises on `update`, `delete` and bulk writes, which would bypass the trail."""
 
     def _refuse(self, *args: Any, **kwargs: Any) -> Any:
         raise WriteWithoutActor(f"{self.model.__name__}: write row by row, with save_as")
@@ -83,12 +86,15 @@ class TrackedQuerySet(models.QuerySet):
     update = bulk_update = bulk_create = _refuse
 
     def delete(self) -> Any:
-        """Refused."""
+        """Always raise NothingIsDeleted."""
         raise NothingIsDeleted(self.model.__name__)
 
 
 class _Records(HistoricalRecords):
-    """simple-history's records, with a column object of its own for each table: it would share the option's one."""
+    """HistoricalRecords with an encryptable change reason, and a separate user id field object for each table.
+
+    simple-history would share the one field object that is passed to it.
+    """
 
     def _get_history_change_reason_field(self) -> models.Field:
         return KeyedTextField(null=True)
@@ -99,7 +105,10 @@ class _Records(HistoricalRecords):
 
 
 def trail(excluded_fields: Sequence[str] = ()) -> HistoricalRecords:
-    """The history of one tracked table; `excluded_fields` are what the trail must never hold (passwords)."""
+    """Return the HistoricalRecords to assign to a tracked model's `history` attribute.
+
+    `excluded_fields` are those that the audit trail must never contain, such as passwords.
+    """
     return _Records(
         inherit=True,
         bases=[Trail],
@@ -112,17 +121,17 @@ def trail(excluded_fields: Sequence[str] = ()) -> HistoricalRecords:
 
 
 class TrackedWrites(models.Model):
-    """The rules of writing a tracked table: through `save_as` only; deleted by a strike-out alone."""
+    """Abstract model that allows writes only through `save_as`, and deletion only by a strike-out (取消し)."""
 
     # Fields that hold a list of codes: field → {code: what a reader of the trail shall see}.
     CODE_LISTS: ClassVar[Mapping[str, Mapping[str, str]]] = {}
-    # Fields that the program only proposes while the row's `status` is one of these: field → those states.
+    # Fields whose value is only a suggestion while the row's `status` is one of these: field → those states.
     PROPOSED_IN: ClassVar[Mapping[str, Collection[str]]] = {}
-    # Inherited fields that this table's readers know by another name: field → that name.
+    # Inherited fields that this model's history shows under another label: field → that label.
     TRAIL_LABELS: ClassVar[Mapping[str, str]] = {}
     # The fields that a page's history shows with the row's first write.
     SHOWN_AT_CREATION: ClassVar[Collection[str]] = ()
-    # The fields that nobody enters, and that a page's history leaves to the stored values.
+    # Fields that no user enters, and that a page's history omits.
     BOOKKEEPING: ClassVar[Collection[str]] = ()
 
     objects = TrackedQuerySet.as_manager()
@@ -131,26 +140,30 @@ class TrackedWrites(models.Model):
         abstract = True
 
     def save(self, *args: Any, **kwargs: Any) -> None:
-        """Only inside `save_as`."""
+        """Save the row. Raises WriteWithoutActor unless it is called from a tracked write such as `save_as`."""
         if current_write() is None:
             raise WriteWithoutActor(f"{type(self).__name__}: use save_as")
         super().save(*args, **kwargs)
 
     def delete(self, *args: Any, **kwargs: Any) -> Any:
-        """Refused."""
+        """Always raise NothingIsDeleted."""
         raise NothingIsDeleted(type(self).__name__)
 
     def clean_fields(self, exclude: Collection[str] | None = None) -> None:
-        """As Django does, which asks the database for the row of each foreign key; one that is at hand is there."""
+        """Validate the fields, skipping foreign keys whose row is already loaded.
+
+        Django would query for each of them.
+        """
         keys = [field for field in self._meta.concrete_fields if isinstance(field, models.ForeignKey)]
         at_hand = {key.name for key in keys if key.is_cached(self) and getattr(self, key.attname) is not None}
         super().clean_fields({*(exclude or ()), *at_hand})
 
     def save_as(self, actor: Actor, *, action: str, reason: str = "") -> Self:
-        """Write this row and its history row as `actor`, for `action` (a code of the permission table).
+        """Save the row and its history row as `actor`, for `action` (a code of the permission table), and return the
+        row.
 
-        Raises ReasonRequired when the action demands a reason and none was typed, and whatever the database refuses;
-        then neither row is there. A request's edit that changes nothing writes neither (`history.no_op_saves`).
+        Raises ReasonRequired if the action requires a reason and none was given; after that or a database error,
+        neither row is saved. Within a request, an edit that changes nothing writes neither (`history.no_op_saves`).
         """
         write = WriteContext(actor, action, actions.reason_or_label(action, reason))
         if no_op_saves.holds_back(self, write):
@@ -163,7 +176,10 @@ class TrackedWrites(models.Model):
         return self
 
     def store_as(self, actor: Actor, *, action: str, reason: str = "", **values: object) -> Self:
-        """Set the fields named in `values`, validate the whole row, and `save_as`. Raises ValidationError too."""
+        """Set the fields named in `values`, validate the whole row, and save it with `save_as`.
+
+        Raises ValidationError, and whatever `save_as` raises.
+        """
         for name, value in values.items():
             setattr(self, name, value)
         self.full_clean()
@@ -171,19 +187,21 @@ class TrackedWrites(models.Model):
 
     @property
     def text_key(self) -> CaseKey | None:
-        """What encrypts the reasons for writing this row, and its KeyedTextFields; None leaves them in clear."""
+        """The key that encrypts this row's change reasons and KeyedTextFields, or None to leave them unencrypted."""
         return None
 
     @property
     def trail_subject(self) -> str:
-        """What its history calls it."""
+        """The name by which the row is shown in its history; by default the model's verbose name."""
         return str(self._meta.verbose_name)
 
 
 class TrackedModel(TrackedWrites):
-    """履歴のある表: every write goes through `save_as` and leaves one history row in the same transaction."""
+    """Abstract base of audited models: each write goes through `save_as` and adds a history row in the same
+    transaction.
+    """
 
-    TRAIL_PARTS: tuple[str, ...] = ()  # the related names of the rows that an auditor reads in its history
+    TRAIL_PARTS: tuple[str, ...] = ()  # related names of the rows that an auditor sees as part of this row's history
 
     history = trail()
 

@@ -1,9 +1,9 @@
-"""A save that changes nothing writes no history (変更のない保存).
+"""Keeps a save that changes nothing out of the audit trail (変更のない保存).
 
-Within a request, `save_as` holds back an edit of a row that is stored just so. If the request then changes any other
-row, such as a line of that row, the edit is written after all: its `lock` must count the change. Which actions are
-such edits is declared in `organization.permissions.save_only_actions`; any other action always leaves its row in the
-trail.
+Within a request, `save_as` defers an edit that equals the stored row. If the request then changes any other row, such
+as one of that row's lines, the edit is written after all, because its `lock` must count the change.
+`organization.permissions.save_only_actions` declares which actions are such edits; any other action always writes a
+history row.
 """
 
 from collections.abc import Iterator
@@ -30,7 +30,7 @@ class SkippedSave(NamedTuple):
 
 @dataclass
 class Saves:
-    """Those of one request."""
+    """The state of one request's saves: whether any changed a row, and the no-op saves that are deferred."""
 
     has_changed: bool = False
     held: list[SkippedSave] = field(default_factory=list)
@@ -41,13 +41,19 @@ _saves: ContextVar[Saves | None] = ContextVar("history_saves", default=None)
 
 @contextmanager
 def watching() -> Iterator[None]:
-    """Around a request. What is still held at its end is never written."""
+    """Enable deferring no-op saves within the block, normally a request.
+
+    Saves still deferred at its end are dropped.
+    """
     with _saves.set(Saves()):
         yield
 
 
 def holds_back(row: models.Model, write: WriteContext) -> bool:
-    """Whether `write` is an edit that changes nothing so far. If so, `row` gets its stored `lock` back."""
+    """Defer the save and return True if it is a plain edit that changes nothing, in a request that has changed nothing.
+
+    A deferred row's `lock` is reset to the stored value.
+    """
     saves = _saves.get()
     if saves is None or saves.has_changed or row._state.adding or actions.effect(write.action) is not Effect.SAVE:
         return False
@@ -61,13 +67,18 @@ def holds_back(row: models.Model, write: WriteContext) -> bool:
 
 
 def held_rows() -> list[models.Model]:
-    """The rows that this request has saved; none once it has changed any row."""
+    """Return the rows whose saves this request deferred because they changed nothing; `[]` once it has
+    changed any row.
+    """
     saves = _saves.get()
     return [one.row for one in saves.held] if saves else []
 
 
 def release(action: str, changing: models.Model | None = None) -> None:
-    """A row is `changing`, or many are: write what was held, each row as it is stored, with its counted `lock`."""
+    """Write the request's deferred no-op saves, with their `lock` incremented, because a real change is being saved.
+
+    `changing` is the row being saved, or None for a bulk write. An action that only logs a read releases nothing.
+    """
     if (saves := _saves.get()) is None or actions.effect(action) is Effect.LOOK:
         return
     held, saves.held, saves.has_changed = saves.held, [], True

@@ -1,6 +1,6 @@
-"""Rows whose texts are encrypted only where they have a key: a table holds public papers and personal ones alike.
+"""Models whose texts are encrypted only in rows that have a key, for tables with both public and personal documents.
 
-The texts of such a row stand together in `sealed`, and their own columns, and so the trail, only say that there is one.
+Such a row's texts are stored together in `sealed`. Their own columns, and so the audit trail, have only a placeholder.
 Code reads and sets the attributes as on any other row (docs/decisions/0017).
 """
 
@@ -17,28 +17,31 @@ from nerima_core.history.write_context import Actor
 
 
 class Sealable(models.Field):
-    """A column of a SealableRow whose text goes into `sealed`."""
+    """Base of the SealableRow fields whose text is stored encrypted, in the column `sealed`, if the row has a key."""
 
     def deconstruct(self) -> Any:
-        """In a migration an ordinary column."""
+        """Deconstruct as the plain Django field for migrations."""
         name, _, args, kwargs = super().deconstruct()
         return name, f"django.db.models.{self.get_internal_type()}", args, kwargs
 
     def value_from_object(self, obj: models.Model) -> Any:
-        """Exports and serializers ask here, and must not get the text."""
+        """Return the field's value, or a placeholder if the row is encrypted, so that exports never get the text."""
         return STAND_IN if isinstance(obj, SealableRow) and obj.sealed else super().value_from_object(obj)
 
 
 class SealableCharField(Sealable, models.CharField):
-    """A line."""
+    """A CharField that is stored encrypted if its row has a key."""
 
 
 class SealableTextField(Sealable, models.TextField):
-    """A text."""
+    """A TextField that is stored encrypted if its row has a key."""
 
 
 class SealableRow(HoldsSealed, TrackedModel):
-    """Base of such tables. The texts are decrypted when one is first read; once the key is erased they are STAND_IN."""
+    """Abstract model whose Sealable fields are stored encrypted in the rows that have a `sealing_key`.
+
+    The texts are decrypted when one is first read. Once the key is erased, they read as STAND_IN.
+    """
 
     sealed = SealedField("文面（暗号化）", blank=True, editable=False)
 
@@ -46,7 +49,7 @@ class SealableRow(HoldsSealed, TrackedModel):
         abstract = True
 
     def save(self, *args: Any, **kwargs: Any) -> None:
-        """Raises CaseKeyErased, WardKeyMissing."""
+        """Save the row, encrypting its texts into `sealed` if it has a key. Raises CaseKeyErased, WardKeyMissing."""
         if self.sealing_key is None:
             super().save(*args, **kwargs)
             return
@@ -61,30 +64,41 @@ class SealableRow(HoldsSealed, TrackedModel):
 
     @property
     def sealing_key(self) -> CaseKey | None:
-        """None of a row that stays in clear."""
+        """The key that encrypts the row's texts, or None if they are stored unencrypted.
+
+        Subclasses must implement it.
+        """
         raise NotImplementedError
 
     @property
     def case_key(self) -> CaseKey:
-        """Asked only of a row that has one."""
+        """The row's `sealing_key`. Raises ValueError if the row has none."""
         if (key := self.sealing_key) is None:
             raise ValueError(f"{type(self).__name__} {self.pk} has no key")
         return key
 
     def save_as(self, actor: Actor, *, action: str, reason: str = "") -> Self:
-        """The trail's reason is in clear, so it only says that one was given; the row keeps it among its texts."""
+        """Save the row with its history.
+
+        If the row is encrypted, the audit trail gets a placeholder instead of the reason.
+
+        The trail would store the reason unencrypted, so the row must keep it among its own texts.
+        """
         is_sealed = bool(reason.strip()) and self.sealing_key is not None
         return super().save_as(actor, action=action, reason=STAND_IN if is_sealed else reason)
 
     @classmethod
     def from_db(cls, db: str | None, field_names: Collection[str], values: Collection[Any], **kwargs: Any) -> Self:
-        """The texts count as deferred, so that a list of rows needs no key."""
+        """Load the row with its encrypted texts deferred, so that listing rows needs no key."""
         row = super().from_db(db, field_names, values, **kwargs)
         row._defer_texts()
         return row
 
     def refresh_from_db(self, using: str | None = None, fields: Iterable[str] | None = None, **kwargs: Any) -> None:  # type: ignore[override]
-        """Django calls this for a deferred field. Raises WardKeyMissing."""
+        """Reload the row, or decrypt its texts if only deferred encrypted fields are requested.
+
+        Raises WardKeyMissing.
+        """
         fields = None if fields is None else list(fields)
         if fields and set(fields) <= self.get_deferred_fields() & set(self._sealable()) and self.sealed:
             vars(self).update(self._texts() | vars(self))

@@ -1,9 +1,10 @@
-"""The token that every POST form of a staff page carries: which page it is, and how far the trail was when it opened.
+"""The token in every POST form of a staff page: it identifies the page view, and the audit trail's position at that
+time.
 
-`{% csrf_token %}` adds it (web/templatetags/tokens.py), so no form has to ask for it. It costs no query, because the
-trail's position is read with the user (notices/auth.py). A signed-in POST without it is refused
-(web/double_submit.py). It is signed for its user, and for the step that shows what has changed since: an invented or
-borrowed position would reveal earlier texts that they never had before them.
+`{% csrf_token %}` adds it (web/templatetags/tokens.py), so no form has to. It costs no query, because the trail's
+position is loaded with the user (notices/auth.py). A signed-in POST without it is rejected (web/double_submit.py). It
+is signed for its user, and for the step that shows what has changed since: a forged or borrowed position would reveal
+earlier texts that the user never saw.
 """
 
 from secrets import token_hex
@@ -18,13 +19,13 @@ FIELD = "page_token"  # static/js/buffer.js expects a field that ends in "token"
 
 
 class Opening(NamedTuple):
-    """One showing of a page. A form that comes back with errors is still the same one."""
+    """One view of a page, as its page token records it. A form redisplayed with errors counts as the same view."""
 
-    position: int  # of the trail's last link
+    position: int  # the sequence number of the audit chain's last link
     nonce: str
-    request_id: str = ""  # of the request that served it
-    asked_about: str = ""  # the row beside which the user was told that the button would create another
-    step: str = ""  # the path of the one step that it may take on what the page showed (web/page_versions.py)
+    request_id: str = ""  # of the request that served the page
+    asked_about: str = ""  # the existing row of which the user was warned before creating another
+    step: str = ""  # the path of the one step that this token is valid for (web/page_versions.py)
 
 
 def new_opening(position: int) -> Opening:
@@ -47,9 +48,10 @@ def sent_opening(request: HttpRequest) -> Opening | None:
 
 
 def issue(request: HttpRequest, step: str = "") -> str:
-    """Return the token of the page being rendered; empty where nobody is signed in.
+    """Return the signed page token for the page being rendered, or "" if nobody is signed in.
 
-    That for a `step` has the present position also on a page with errors, which shows the rows as they are now.
+    A token for a `step` has the audit trail's current position even on a page with errors, which shows the current
+    rows.
     """
     if not hasattr(getattr(request, "user", None), "trail_position"):
         return ""
@@ -58,12 +60,16 @@ def issue(request: HttpRequest, step: str = "") -> str:
 
 
 def keep(request: HttpRequest, opening: Opening) -> None:
-    """Make the response count as opened then. A form that comes back with errors still holds that moment's values."""
+    """Make the response's page tokens carry `opening`, such as the original page view of a form redisplayed with
+    errors.
+    """
     vars(request)[FIELD] = opening
 
 
 def renew(request: HttpRequest) -> None:
-    """Make the response count as opened now, because it shows what was saved meanwhile."""
+    """Move the response's page tokens to the audit trail's current position, as the page shows what was saved
+    meanwhile.
+    """
     keep(request, _opening_of(request)._replace(position=_position(request), request_id=current_request_id()))
 
 

@@ -1,4 +1,4 @@
-"""Rows that hold from `valid_from` until the day before `valid_to`; an empty date sets no limit."""
+"""Helpers for rows that are valid from `valid_from` until the day before `valid_to`; an empty date sets no limit."""
 
 from datetime import date
 from typing import Protocol, Self
@@ -10,7 +10,7 @@ from nerima_core.history.models import TrackedQuerySet
 
 
 class Period(Protocol):
-    """A row with the two dates."""
+    """A row that is valid from `valid_from` until the day before `valid_to`."""
 
     pk: int
 
@@ -22,28 +22,28 @@ class Period(Protocol):
 
 
 class PeriodQuerySet(TrackedQuerySet):
-    """Reads of such rows."""
+    """A QuerySet of rows with a validity period, from `valid_from` to `valid_to`."""
 
     def as_of(self, day: date | models.OuterRef) -> Self:
-        """基準日: the rows in force on `day`."""
+        """Filter to the rows in force on `day` (基準日)."""
         return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
 
     def overlapping(self, row: Period) -> Self:
-        """The other rows that share a day with `row`, which need not be saved."""
+        """Filter to the other rows whose period shares a day with that of `row`, which need not be saved."""
         later = Q(valid_from=None) | Q(valid_from__lt=row.valid_to) if row.valid_to else Q()
         earlier = Q(valid_to=None) | Q(valid_to__gt=row.valid_from) if row.valid_from else Q()
         return self.filter(later, earlier).exclude(pk=row.pk)
 
 
 def in_force(row: Period, day: date) -> bool:
-    """Whether `day` lies in the period of a row that is at hand; `as_of` asks the database the same."""
+    """Return whether `day` lies in the row's validity period. It is the in-memory equivalent of `as_of`."""
     return (row.valid_from is None or row.valid_from <= day) and (row.valid_to is None or day < row.valid_to)
 
 
 def period_is_not_empty(
     model: str, message: str = "適用終了日は適用開始日より後の日にしてください。"
 ) -> models.CheckConstraint:
-    """The constraint `<model>_period_is_not_empty`."""
+    """Return the check constraint `<model>_period_is_not_empty`: `valid_to` is after `valid_from` if both are set."""
     return models.CheckConstraint(
         name=f"{model}_period_is_not_empty",
         condition=Q(valid_from=None) | Q(valid_to=None) | Q(valid_to__gt=F("valid_from")),

@@ -1,4 +1,4 @@
-"""Reads tables as they were at an earlier moment, so that a paper of that day needs no stored copy.
+"""Reads tables as they were at an earlier moment, so that a document of that day needs no stored copy.
 
 with tables_at(moment, [Proposal, Paper], subject=proposal):
     accepted = Proposal.objects.get(pk=proposal.pk)
@@ -23,9 +23,10 @@ IS_READING_PAST: ContextVar[bool] = ContextVar("is_reading_past", default=False)
 
 @contextmanager
 def tables_at(moment: datetime, models: Iterable[type[Model]], *, subject: TrackedModel) -> Iterator[None]:
-    """Read these models as of a `moment` in the history of `subject`. Those without a history are read as they are.
+    """Within the block, make queries see these models as they were at a `moment` in the history of `subject`.
 
-    Rows that were loaded before the block keep their present values. Never save a row that was loaded inside it.
+    Models without a history, and rows loaded before the block, keep their current values. Never save a row that was
+    loaded inside it.
     """
     clauses = {f'"{model._meta.db_table}"': _clause(model) for model in models if hasattr(model, "history")}
     limits = [connection.ops.adapt_datetimefield_value(moment), _last_link(subject, moment)]
@@ -42,7 +43,10 @@ def tables_at(moment: datetime, models: Iterable[type[Model]], *, subject: Track
 
 
 def _last_link(subject: TrackedModel, moment: datetime) -> int:
-    """What the chain has before the subject's own entries existed too, even where a clock was set back between."""
+    """Return the sequence number of the subject's last link in the audit chain up to `moment`, or 0.
+
+    Every row linked before it also existed at that moment, even if a clock was set back in between.
+    """
     entries = type(subject).history.filter(id=subject.pk, history_date__lte=moment)
     links = Link.objects.filter(table=entries.model._meta.db_table, row__in=entries.values("history_id"))
     sequence: int = links.aggregate(last=Max("sequence", default=0))["last"]

@@ -1,4 +1,4 @@
-"""Which columns a query reads, and which ones a write has changed: for `history.result_cache`."""
+"""Finds which columns a query reads and which a write has changed, for `history.result_cache`."""
 
 import re
 from collections import defaultdict
@@ -18,12 +18,13 @@ _TOKEN = re.compile(
     """,
     re.VERBOSE,
 )
-# Stands for a column. A new row cannot show in a table that is only joined by a foreign key, until that key is written.
+# A pseudo-column for inserts. A new row in a table joined only by a foreign key has no effect until that key is
+# written.
 _NEW_ROWS = "*"
 
 
 class Position(NamedTuple):
-    """A link of the trail."""
+    """The identifying columns of one link of the audit chain, used as a position in the trail."""
 
     sequence: int
     digest: str
@@ -31,11 +32,14 @@ class Position(NamedTuple):
     row: int
 
 
-@lru_cache(maxsize=500)  # its parameters are not in it, so all users send the same
+@lru_cache(maxsize=500)  # the SQL has no parameter values, so it is the same for all users
 def named_in(sql: str) -> frozenset[tuple[str, str]]:
-    """Each table with "", and with each of its columns. Raw SQL must quote its tables and qualify its columns."""
+    """Return the (table, column) pairs that the SQL reads, plus (table, "") for each table.
+
+    Raw SQL must quote its tables and qualify its columns.
+    """
     found: set[tuple[str, str]] = set()
-    # Subqueries reuse aliases. For each open bracket: its tables by alias, and the columns that are not placed yet.
+    # Subqueries reuse aliases, so each open bracket has a scope: its tables by alias, and its unresolved columns.
     scopes: list[tuple[list[tuple[str, str]], set[tuple[str, str]]]] = [([], set())]
     for bracket, table, alias, target, owner, column in _TOKEN.findall(f"({sql})"):
         tables, columns = scopes[-1]
@@ -56,25 +60,31 @@ def named_in(sql: str) -> frozenset[tuple[str, str]]:
 
 
 def by_trail(read: set[tuple[str, str]]) -> dict[str, set[str] | None]:
-    """The columns that were read, by the table that their links name; None where every write matters."""
+    """Convert (table, column) reads into a dict from history table name to the columns that were read.
+
+    A value of None means that every write to the table matters.
+    """
     columns: dict[str, set[str]] = defaultdict(set)
     for table, column in read:
         columns[table].add(column)
     found: dict[str, set[str] | None] = {}
     for trail, history in chain.tables().items():
-        if trail in columns:  # it grows with each write
+        if trail in columns:  # the history table itself was read, and it grows with each write
             found[trail] = None
         elif (table := history.instance_type._meta.db_table) in columns:
             named = columns[table] - {""}
             tracked = {_NEW_ROWS, *(field.column for field in history.tracked_fields)}
-            # Whole rows are not worth a comparison, and the trail says nothing of a column that it lacks.
+            # Reads of whole rows are not worth comparing, and the trail cannot show changes to an untracked column.
             found[trail] = named if named - {_NEW_ROWS} and named < tracked else None
     return found
 
 
 @lru_cache(maxsize=1000)
 def changed_by(link: Position) -> frozenset[str] | None:
-    """The columns in which its row differs from before; None where the row is deleted or restored."""
+    """Return the columns that the write recorded by this audit link changed, or `{"*"}` for an insert.
+
+    Returns None if the row was deleted or restored.
+    """
     history = chain.tables()[link.table]
     table = history._meta.db_table
     key = history.instance_type._meta.pk.column

@@ -1,4 +1,4 @@
-"""A record's versions with their names, and the rows that its history consists of."""
+"""Lists and names a record's versions, and collects the rows that its history consists of."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -24,7 +24,10 @@ class VersionRow(cancellations.State, Protocol):
 
 @dataclass(frozen=True)
 class Chapter:
-    """One version. `fate` says why one that was accepted is never in force."""
+    """One version in a record's history, with its display name and state.
+
+    `fate` says why an accepted version never came into force.
+    """
 
     short_name: str
     version: VersionModel
@@ -37,7 +40,7 @@ class Chapter:
 
     @property
     def period(self) -> str:
-        """In words; empty unless it is in force on some day."""
+        """The version's validity period as Japanese text, or "" if it is never in force."""
         first, last = self.version.valid_from, self.version.last_day
         if first is None or first == self.version.valid_to:
             return ""
@@ -45,7 +48,7 @@ class Chapter:
 
 
 class RecordHistory:
-    """Holds the `versions` that the reader may see, and `parts`, the record's other rows."""
+    """A record's history: the `versions` that the reader may see, and `parts`, the record's other rows."""
 
     def __init__(self, versions: Iterable[VersionModel], parts: Iterable[Model] = ()) -> None:
         self.versions = sorted(versions, key=lambda one: (one.valid_from or date.max, one.pk))
@@ -53,27 +56,29 @@ class RecordHistory:
 
     @property
     def current(self) -> VersionModel:
-        """The last version that took effect, else the newest."""
+        """The version with the latest start date, or the newest version if none has one."""
         return ([one for one in self.versions if one.valid_from] or self.versions)[-1]
 
     @property
     def numbered(self) -> list[Chapter]:
-        """Return the versions that are in force on some day, newest first. All readers count these alike."""
+        """The versions that are in force on some day, newest first, numbered 第1版, 第2版… alike for all readers."""
         dated = [version for version in self.versions if version.valid_from not in (None, version.valid_to)]
         return [Chapter(f"第{number}版", version) for number, version in enumerate(dated, start=1)][::-1]
 
     @cached_property
     def chapters(self) -> list[Chapter]:
-        """Return all versions with their states, newest first, in one query."""
+        """All the versions with their names and states, newest first. Takes one query."""
         return self.chapters_in([row for trail in changes.trails_of(self.versions).values() for row in trail])
 
     def chapters_in(self, history: Sequence[VersionRow]) -> list[Chapter]:
-        """Return the same from history rows that are loaded already, oldest first."""
+        """Return all the versions with their names and states, newest first, from loaded history rows
+        (oldest first).
+        """
         names = {chapter.version: chapter.name for chapter in self.numbered}
         found = []
         for version in reversed(self.versions):
             if not (trail := [row for row in history if row.id == version.pk]):
-                continue  # put in around the application, which the verification reports
+                continue  # inserted bypassing the application; the verification reports that
             last = trail[-1]
             state = _state(last.action, last.status) or str(last.get_status_display())
             fate = self._fate(version, cancellations.call_off_in(trail))
@@ -96,7 +101,10 @@ def _unnumbered_name(version: VersionModel) -> str:
 
 
 def _state(action: str, status: str) -> str:
-    """A granted request for 廃止, a superseded version and a call-off are all stored as withdrawn."""
+    """Return a state label for a version whose stored status would mislead, or "" to use the status.
+
+    A granted request for abolition (廃止), a superseded version and a cancelled one are all stored as withdrawn.
+    """
     if action in cancellations.ACTIONS and status == "withdrawn":
         return "効力なし"
     return "登録済" if action.startswith(("register_", "carry_change")) else ""

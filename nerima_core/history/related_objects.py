@@ -1,4 +1,4 @@
-"""What refers to a row, found from the model relations."""
+"""Finds the rows that refer to given rows, by following the models' foreign keys."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -18,20 +18,23 @@ class Relation:
 
     @property
     def target(self) -> type[Model]:
-        """The model that they refer to."""
+        """The model that the foreign key points to."""
         field = self.model._meta.get_field(self.name)
         if not isinstance(field, ForeignKey):
             raise TypeError(f"{field} is no foreign key")
         return field.related_model
 
     def to(self, rows: Rows) -> QuerySet:
-        """Those that refer to one of `rows`."""
+        """Return the rows of `model` that meet the condition and whose foreign key points to one of `rows`."""
         keys = rows.get(self.target, ())
         return self.model._base_manager.filter(self.condition or Q(), **{f"{self.name}__in": keys})
 
 
 def with_parts(rows: Iterable[Model], parts: Sequence[Relation]) -> Rows:
-    """`rows` and their own parts. A part's own parts are listed after it."""
+    """Return the primary keys, by model, of `rows` and of the child rows reached through the relations `parts`.
+
+    In `parts`, a child's own relations must come after the child's.
+    """
     own: Rows = {}
     for row in rows:
         own.setdefault(type(row), set()).add(row.pk)
@@ -42,7 +45,10 @@ def with_parts(rows: Iterable[Model], parts: Sequence[Relation]) -> Rows:
 
 
 def dependants(own: Rows, among: Rows | None = None) -> Rows:
-    """The other rows that refer to one of `own`, or to one of `among`. History rows do not count."""
+    """Return the primary keys, by model, of the rows outside `own` that have a foreign key to a row in `own`.
+
+    If `among` is given, references to its rows are searched instead. History rows do not count.
+    """
     targets = own if among is None else among
     found: Rows = {}
     referring: dict[type[Model], list[QuerySet]] = {}

@@ -1,4 +1,4 @@
-"""What a request has written. A refusal may redirect as a success does, and roll its writes back."""
+"""Records which rows a request has written. A failed request may redirect like a successful one, yet be rolled back."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -15,14 +15,14 @@ from nerima_core.history.write_context import current_request_id, current_write
 
 @dataclass
 class RequestWrites:
-    """The rows that a request has written, in order, and the actions for which it did. A logged access is none."""
+    """The rows that a request has written, in order, and the actions that wrote them. Logged reads do not count."""
 
     rows: list[TrackedModel] = field(default_factory=list)
     actions: set[str] = field(default_factory=set)
     request_id: str = ""
 
     def were_kept(self) -> bool:
-        """Whether the trail holds the last of them."""
+        """Return whether the request wrote rows and its last write is in the audit trail, so was not rolled back."""
         if not self.rows:
             return False
         row = self.rows[-1]
@@ -44,7 +44,8 @@ def watch_writes() -> Iterator[RequestWrites]:
 def _note(rows: Sequence[TrackedModel], **signal: object) -> None:
     writes = _WRITES.get()
     write = current_write()
-    if writes is None or not current_request_id():  # what falls due is written without an id, as by the worker
+    # scheduled changes that fall due are written without a request id, as by the worker
+    if writes is None or not current_request_id():
         return
     if write and actions.effect(write.action) is actions.Effect.LOOK:
         return

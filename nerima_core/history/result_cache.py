@@ -1,6 +1,6 @@
-"""Keeps a result in this process until something that it was read from changes.
+"""Caches results in this process until the data that they were read from changes.
 
-The audit trail says when: every write to a tracked table appends a link, in the order of the commits. So a kept result
+The audit trail shows when that is: every write to a tracked table appends a link, in commit order. So a cached result
 is never stale, on any host, and nobody has to invalidate it.
 """
 
@@ -21,8 +21,8 @@ from nerima_core.history.links import Link
 from nerima_core.history.point_in_time import IS_READING_PAST
 from nerima_core.history.query_dependencies import Position, by_trail, changed_by, named_in
 
-_MOST_LINKS = 1000  # after more changes than these, computing again is as cheap as reading them
-_MOST_COMPARED = 10  # likewise, of the changes to its own tables
+_MOST_LINKS = 1000  # after more changes than this, recomputing is as cheap as reading them
+_MOST_COMPARED = 10  # the same limit for changes to the tables that a result read
 # Untracked tables that no longer change once the database is set up.
 CONSTANT_TABLES: set[str] = set()
 # The tables and columns read for the innermost result that is being looked up.
@@ -31,35 +31,39 @@ _ALL: WeakSet[ResultCache] = WeakSet()
 
 
 class _Kept(NamedTuple):
-    position: Position | None  # None: not to be kept
-    columns: dict[str, set[str] | None]  # by table as links name it; None: all
+    position: Position | None  # None: not to be cached
+    columns: dict[str, set[str] | None]  # by history table name; None: all columns
     result: Any
-    read: set[tuple[str, str]]  # as the database names them
+    read: set[tuple[str, str]]  # (table, column) pairs, as the SQL names them
 
 
 class ResultCache[T]:
-    """Results by key. Callers must not modify them.
+    """An in-process cache whose entries expire when the audit trail shows that their data has changed.
 
-    A result depends on the columns that its queries name, and on rows being added to or deleted from their tables.
-    One that read an untracked table is not kept. One that is computed from other kept results has their columns too.
+    A result depends on the columns that its queries name, on rows being added to or deleted from their tables, and on
+    any cached results that it used. One that read an untracked table is not cached. Callers must not modify results.
     """
 
     def __init__(self, ignoring: Collection[str] = (), room: int = 128) -> None:
-        """`ignoring`: untracked tables whose changes cannot change a result. `room`: how many results are kept."""
+        """Create a cache of up to `room` results.
+
+        `ignoring` lists untracked tables whose changes cannot affect a result.
+        """
         self._ignoring, self._room = set(ignoring), room
         self._kept: dict[Hashable, _Kept] = {}
         _ALL.add(self)
 
     @staticmethod
     def forget_all() -> None:
-        """Empty every memo, so that the bench can measure a process's first visit of the day."""
+        """Empty every ResultCache, so that the benchmark can measure a process's first visit of the day."""
         for memo in _ALL:
             memo._kept.clear()
 
     def get(self, key: Hashable, compute: Callable[[], T], trail: dict[int, Any] | None = None) -> T:
-        """The kept result after one query, or else that of `compute`.
+        """Return the cached result for `key` if a query of the audit trail shows it is still valid, else call
+        `compute`.
 
-        Calls that share a dict `trail`, as those of one page that writes nothing may, share that query.
+        Calls that pass the same dict as `trail` share that query. The calls of one page that writes nothing may do so.
         """
         if connection.unlinked:  # type: ignore[attr-defined]  # this transaction's writes have no links yet
             return compute()
@@ -74,21 +78,24 @@ class ResultCache[T]:
     def _keep(self, key: Hashable, kept: _Kept) -> None:
         _READ.get(set()).update(kept.read)
         if kept.position is not None:
-            self._kept[key] = kept  # it was taken out before, so the dict is in the order of use
+            self._kept[key] = kept  # it was popped before, so the dict stays in order of last use
         if len(self._kept) > self._room:
             self._kept.pop(next(iter(self._kept)), None)
 
 
 class Probes(ResultCache[bool]):
-    """Which of many querysets have rows. Each answer is kept by itself, and the outdated ones take one query."""
+    """A cache of whether each of many querysets has any rows. All outdated answers are refreshed in one query."""
 
     def with_rows(self, probes: Collection[QuerySet], trail: dict[int, Any]) -> set[QuerySet]:
-        """An answer is found again by its queryset object, so callers keep those."""
+        """Return those of the querysets that have at least one row, using cached answers where they are still valid.
+
+        Answers are keyed by the queryset object, so callers must reuse the same objects.
+        """
         if connection.unlinked or IS_READING_PAST.get():  # type: ignore[attr-defined]
             return _with_rows(probes)
         with _READ.set(set()):
             before = {one: self._kept.pop(one, None) for one in probes}
-            # The oldest first: the links that are read for it serve all others.
+            # Oldest first, so that the links read for it also serve all the others.
             now = {one: _advanced(before[one], trail) for one in sorted(before, key=lambda one: _sequence(before[one]))}
             found = _with_rows([one for one, (kept, _) in now.items() if kept is None])
         answers = {
@@ -109,7 +116,10 @@ def _with_rows(probes: Collection[QuerySet]) -> set[QuerySet]:
 
 @lru_cache(maxsize=512)
 def _exists(probe: QuerySet) -> RawSQL:
-    """A probe is the same all day and for all users, and writing its SQL takes longer than running it."""
+    """Return an EXISTS expression for the queryset.
+
+    It is cached, because the queryset is the same all day for all users, and compiling it takes longer than running it.
+    """
     try:
         sql, params = Exists(probe).query.sql_with_params()
     except EmptyResultSet:
@@ -126,18 +136,19 @@ def _sequence(kept: _Kept | None) -> int:
 
 
 def _advanced(kept: _Kept | None, trail: dict[int, Any]) -> tuple[_Kept | None, Position | None]:
-    """`kept` unless what it has read has changed since, and the end of the trail."""
+    """Return the cache entry moved up to the audit trail's end, or None if it is outdated, and that end position."""
     first = _sequence(kept)
     if first not in trail and first and (covering := [one for key, one in trail.items() if 0 < key < first and one]):
         trail[first] = [link for link in covering[0] if link.sequence >= first] or covering[0][:1]
     if first not in trail:
-        # All who share `trail` see the same end, or a result could be marked as newer than one of its parts.
+        # All calls that share `trail` must see the same end, or a result could be marked as newer than one of its
+        # parts.
         ends = [link.sequence for since in trail.values() for link in since[:1]]
         links = _links().filter(sequence__lte=ends[0]) if ends else _links()
         newer = links.filter(sequence__gte=first)[:_MOST_LINKS] if first else []
         trail[first] = [Position(*row) for row in newer or links[:1]]
     since = trail[first]
-    # The oldest is another one after too many changes, or where a backup was restored.
+    # The oldest link read differs from the entry's position after too many changes, or after a restore.
     if kept and since[-1:] == [kept.position] and not _is_outdated(kept, since[:-1]):
         return kept._replace(position=since[0]), since[0]
     return None, next(iter(since), None)
@@ -155,9 +166,12 @@ def _links() -> QuerySet:
 
 
 def _computed(compute: Callable[[], Any], last: Position | None, ignoring: set[str]) -> _Kept:
-    """`last` was read before: a write in between costs one more computation, never a stale result."""
+    """Call `compute`, and return a cache entry with its result and the columns that it read.
+
+    `last` is the trail position read beforehand, so a write in between costs a recomputation, never a stale result.
+    """
     read = _READ.get()
-    read.clear()  # of the trail, which an enclosing computation has noted
+    read.clear()  # drop the reads of the trail itself, which an enclosing computation has already noted
 
     def note_tables(execute: Callable[..., Any], sql: str, *rest: Any) -> Any:
         _READ.get().update(named_in(sql))

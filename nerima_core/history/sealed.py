@@ -1,4 +1,4 @@
-"""暗号化した文: personal data of a case, in columns that only the case's own key reads (docs/decisions/0017)."""
+"""Fields for a case's personal data, encrypted with that case's own key (docs/decisions/0017)."""
 
 from typing import Any
 
@@ -12,9 +12,9 @@ STAND_IN = "（暗号化した内容）"
 
 
 class SealedField(models.TextField):
-    """暗号化した文: the column holds what `CaseKey.encrypt` gave; the trail tells that it changed, never what it says.
+    """A text column that stores a ciphertext from `CaseKey.encrypt`. The history shows that it changed, never its text.
 
-    `longest`: how many characters the text itself may have.
+    `longest` is the maximum number of characters of the plain text.
     """
 
     def __init__(self, *args: Any, longest: int = 200, **kwargs: Any) -> None:
@@ -22,16 +22,16 @@ class SealedField(models.TextField):
         super().__init__(*args, **kwargs)
 
     def deconstruct(self) -> Any:
-        """In a migration a text column: how long a text may be is no matter of the table."""
+        """Deconstruct as a plain TextField for migrations, since `longest` does not affect the schema."""
         name, _, args, kwargs = super().deconstruct()
         return name, "django.db.models.TextField", args, kwargs
 
     def in_words(self, value: str) -> str:
-        """What a history shows."""
+        """Return the placeholder that a history shows instead of the encrypted value."""
         return STAND_IN
 
     def check_text(self, text: str) -> None:
-        """Raise ValidationError, at this field, for a text that cannot be kept."""
+        """Raise ValidationError for this field if the plain text is too long or contains control characters."""
         if len(text) > self.longest:
             raise ValidationError(
                 {self.name: f"{self.longest:,}文字以内で入力してください（現在{len(text):,}文字です）。"}
@@ -41,18 +41,18 @@ class SealedField(models.TextField):
 
 
 class HoldsSealed:
-    """Mixed into models with sealed columns; `case_key` says which key is theirs."""
+    """Mixin for models with SealedFields, which encrypts and decrypts them with the model's `case_key`."""
 
     @property
     def case_key(self) -> CaseKey:
-        """The key of the case to which the row belongs."""
+        """The encryption key of the case to which the row belongs. Subclasses must implement it."""
         raise NotImplementedError
 
     def seal(self, **texts: str) -> None:
-        """Put `texts` into the sealed columns of these names, an empty text as it is.
+        """Encrypt each text into the field of that name, without saving. An empty text is stored as "".
 
-        A column that says the same already stays as it is, so that the trail shows no change. Raises ValidationError
-        (too long, control characters), CaseKeyErased.
+        A field whose text is unchanged keeps its ciphertext, so that the audit trail shows no change. Raises
+        ValidationError (too long, control characters), CaseKeyErased.
         """
         for name, text in texts.items():
             text = text.strip()
@@ -61,6 +61,6 @@ class HoldsSealed:
                 setattr(self, name, self.case_key.encrypt(text) if text else "")
 
     def opened(self, name: str) -> str:
-        """What the sealed column `name` says. Raises CaseKeyErased, WardKeyMissing."""
+        """Return the decrypted text of the encrypted field `name`. Raises CaseKeyErased, WardKeyMissing."""
         token = getattr(self, name)
         return self.case_key.decrypt(token) if token else ""

@@ -1,4 +1,4 @@
-"""The other rows that a save changes, so that its page can name them (`web.side_effects`).
+"""Collects the names of the other rows that a save changes, so that its page can list them (`web.side_effects`).
 
 A service that copies a value to a row which the user did not open calls `report("記録票「…」")` after writing it.
 """
@@ -11,14 +11,17 @@ _reported: ContextVar[list[str] | None] = ContextVar("history_side_effects", def
 
 
 def report(name: str) -> None:
-    """`name`: the row as a person knows it. Outside `collected`, as in a command, only the trail has the change."""
+    """Note that the current save also changed another row, whose display name is `name`.
+
+    Outside a `collected` block, as in a command, this does nothing.
+    """
     if (names := _reported.get()) is not None and name not in names:
         names.append(name)
 
 
 @contextmanager
 def collected() -> Iterator[list[str]]:
-    """The names that are reported inside the block."""
+    """Yield a list that collects the names of the indirectly changed rows passed to `report` within the block."""
     names: list[str] = []
     with _reported.set(names):
         yield names

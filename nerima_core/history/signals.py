@@ -1,7 +1,7 @@
-"""What listens to writes: the trail's own columns, filled just before a history row is written, and `rows_written`.
+"""Signal receivers that fill in each new history row and queue it for the audit chain, and the signal `rows_written`.
 
-Every history row of the application passes through here, inside the transaction of the write it belongs to, and awaits
-its link in the chain (history.chain), which it gets before the commit.
+They run inside the transaction of the write. A history row gets its link in the chain (`history.chain`) before the
+commit.
 """
 
 from typing import Any
@@ -16,8 +16,8 @@ from nerima_core.history.encrypted_texts import encrypted
 from nerima_core.history.errors import WriteWithoutActor
 from nerima_core.history.write_context import WriteContext, current_request_id, current_write
 
-# Sent with `rows` (of one table, `sender`) once they and their history rows are written, inside the transaction of the
-# write: what is derived from rows (search documents) is renewed with them or not at all.
+# Sent with `rows` (all of the model `sender`) after they and their history rows are written, inside the same
+# transaction. So derived data, such as search documents, is updated with them or not at all.
 rows_written = Signal()
 
 
@@ -32,12 +32,15 @@ def fill_trail(sender: Any, history_instance: Any, instance: Model, **kwargs: An
 
 @receiver(post_create_historical_record)
 def link_later(sender: Any, history_instance: Any, **kwargs: Any) -> None:
-    """The row is linked with the others of its transaction."""
+    """Queue the new history row to be added to the audit chain before its transaction commits."""
     await_link(type(history_instance), [history_instance.pk])
 
 
 def describe(history_instance: Any, write: WriteContext, row: Model | None = None) -> None:
-    """Actor, action, reason (under the key of `row`) and request id of `write` onto an unsaved history row."""
+    """Copy the write's actor, action and reason, and the request id, onto an unsaved history row.
+
+    A reason that the user entered is encrypted if `row` has a `text_key`.
+    """
     actor = write.actor.acting_as(write.action)
     history_instance.action = write.action
     history_instance.action_label = actions.label(write.action)

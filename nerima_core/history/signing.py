@@ -1,4 +1,7 @@
-"""履歴の署名 (Ed25519): the key lies outside the database; who has only that can verify and not forge."""
+"""Signs the audit chain (履歴の署名) with Ed25519.
+
+The private key is kept outside the database, so someone with only the database cannot forge a signature.
+"""
 
 from base64 import b64decode, b64encode
 from functools import cache
@@ -12,12 +15,12 @@ NAME_LENGTH = 16
 
 
 def new_key() -> str:
-    """A private key as `settings.HISTORY_KEY` takes it."""
+    """Generate a private signing key, base64-encoded for `settings.HISTORY_KEY`."""
     return b64encode(Ed25519PrivateKey.generate().private_bytes_raw()).decode()
 
 
 def is_key(text: str) -> bool:
-    """Whether `text` is a private key."""
+    """Return whether `text` is a valid base64-encoded Ed25519 private key."""
     try:
         _private(text)
     except ValueError:
@@ -26,32 +29,32 @@ def is_key(text: str) -> bool:
 
 
 def public_key() -> str:
-    """What everybody may know of the key in use, for `settings.HISTORY_PUBLIC_KEYS` and whoever verifies elsewhere."""
+    """Return the base64 public key of the current signing key, for `HISTORY_PUBLIC_KEYS` and for external verifiers."""
     return b64encode(_private(settings.HISTORY_KEY).public_key().public_bytes_raw()).decode()
 
 
 def key_name() -> str:
-    """The first characters of the key's fingerprint, by which a signature says who made it."""
+    """Return the current signing key's name: the start of its fingerprint, which is stored with each signature."""
     return _name(public_key())
 
 
 def known_keys() -> dict[str, str]:
-    """The ward's public keys by name: the one in use and the earlier ones."""
+    """Return a dict from key name to public key, for the current signing key and the earlier ones."""
     return {_name(one): one for one in (public_key(), *settings.HISTORY_PUBLIC_KEYS)}
 
 
 def digest_of(previous: str, content: str) -> str:
-    """What a link is known by: SHA-256 over the digest before it and its own content."""
+    """Return the digest of a link in the audit chain: the hex SHA-256 of the previous digest and the link's content."""
     return sha256(f"{previous}\n{content}".encode()).hexdigest()
 
 
 def sign(digest: str) -> str:
-    """The signature over `digest` as base64."""
+    """Sign `digest` with `settings.HISTORY_KEY`, and return the signature as base64."""
     return b64encode(_private(settings.HISTORY_KEY).sign(digest.encode())).decode()
 
 
 def is_signed(digest: str, signature: str, key: str) -> bool:
-    """Whether one of the ward's keys, the one named `key`, signed `digest`."""
+    """Return whether `signature` is a valid signature of `digest` by the known key named `key`."""
     known = known_keys()
     if key not in known:
         return False

@@ -1,4 +1,4 @@
-"""Reads of tables whose rows are taken back with `is_removed`; the reason is in the audit trail."""
+"""QuerySets for tables whose rows are soft-deleted with `is_removed`; the reason is in the audit trail."""
 
 from typing import Self
 
@@ -6,16 +6,16 @@ from nerima_core.history.models import TrackedQuerySet
 
 
 class SoftDeleteQuerySet(TrackedQuerySet):
-    """For the rows of a case."""
+    """A QuerySet for the rows of a case that can be soft-deleted."""
 
     def standing(self) -> Self:
-        """Those that were not taken back."""
+        """Exclude soft-deleted rows."""
         return self.filter(is_removed=False)
 
 
 class InUseQuerySet(TrackedQuerySet):
-    """For the lines of a list that is edited."""
+    """A QuerySet for the lines of an editable list that can be soft-deleted."""
 
     def in_use(self) -> Self:
-        """Without those taken out."""
+        """Exclude soft-deleted rows."""
         return self.filter(is_removed=False)

@@ -1,7 +1,7 @@
-"""消せない履歴: triggers in the database that refuse to change or delete a row of the trail or of its chain.
+"""Database triggers that reject any UPDATE or DELETE on the audit trail and its chain.
 
-A migration that builds a table anew takes its triggers along, and one that renames a column of the trail must write to
-it: so they are put away before every `migrate` and stand again after it.
+A migration that rebuilds a table loses its triggers, and one that renames a column of the trail must write to it. So
+they are dropped before every `migrate` and reinstalled after it.
 """
 
 from collections import defaultdict
@@ -18,7 +18,7 @@ _EVENTS = ("UPDATE", "DELETE")
 
 
 def install(connection: BaseDatabaseWrapper, tables: Iterable[str]) -> None:
-    """The triggers of these tables, where they do not stand yet."""
+    """Create the append-only triggers that are missing on these tables."""
     there = _triggers(connection)
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
@@ -30,7 +30,7 @@ def install(connection: BaseDatabaseWrapper, tables: Iterable[str]) -> None:
 
 
 def drop(connection: BaseDatabaseWrapper) -> set[str]:
-    """Put all of them away; gives back the tables that had them."""
+    """Drop all append-only triggers, and return the names of the tables that had them."""
     found = _triggers(connection)
     with connection.cursor() as cursor:
         for table, names in found.items():
@@ -41,12 +41,12 @@ def drop(connection: BaseDatabaseWrapper) -> set[str]:
 
 
 def standing(connection: BaseDatabaseWrapper) -> set[str]:
-    """The tables that refuse both."""
+    """Return the names of the tables whose triggers reject both UPDATE and DELETE."""
     return {table for table, names in _triggers(connection).items() if len(names) == len(_EVENTS)}
 
 
 def _triggers(connection: BaseDatabaseWrapper) -> dict[str, set[str]]:
-    """The names by table, of those that are switched on."""
+    """Return a dict from table name to the names of its enabled append-only triggers."""
     found = defaultdict(set)
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":

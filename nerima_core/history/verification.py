@@ -1,7 +1,9 @@
-"""履歴の検証: whether the trail is what the application wrote, and every register what its trail says last.
+"""Verifies (履歴の検証) that the audit trail is what the application wrote, and that each row matches its last history
+row.
 
-What who has only the database could do, each named with its row: a history row changed, deleted or put in, links out of
-order or cut off at the end (against an anchor), a trigger switched off, a live row written around the application.
+It reports, with the row, what someone with only database access could do: change, delete or insert a history row,
+reorder links, cut off the chain's end (found with an anchor), disable a trigger, or write a live row bypassing the
+application.
 """
 
 import json
@@ -21,7 +23,7 @@ from nerima_core.history.links import Link
 
 _BATCH = 2000
 
-# Stored checks hold these words and are compared by them, so they never change.
+# Stored verification results contain these messages and are compared by them, so they must never change.
 CHANGED = "履歴の行が書き換えられています"
 DELETED = "履歴の行が削除されています"
 INSERTED = "アプリケーションが書いていない履歴の行です"  # released
@@ -35,7 +37,7 @@ DIFFERS = "台帳の行が、最後の履歴とちがいます"  # released
 UNKNOWN = "履歴のない台帳の行です"
 GONE = "台帳の行が、履歴に反してありません"  # released
 
-# What pages and reports say instead.
+# The wording that pages and reports show instead.
 _SHOWN = {
     INSERTED: "このシステムが記録していない履歴の行です",
     BROKEN: "履歴の署名が書き換えられているか、このシステムの鍵で署名されていません",
@@ -51,7 +53,9 @@ _SHOWN = {
 
 @dataclass(frozen=True)
 class Fault:
-    """見つかったこと: in which table, at which row (None for the table itself), what."""
+    """A problem that the audit trail's verification found: the table, the row (None for the whole table), and what is
+    wrong.
+    """
 
     table: str
     row: int | None
@@ -59,17 +63,18 @@ class Fault:
 
     @property
     def message(self) -> str:
-        """`what` for a reader."""
+        """The description of the fault in the wording that users see."""
         return _SHOWN.get(self.what, self.what)
 
 
 def verify(
     anchor: Anchor | None = None, *, go_on: bool = False, tell: Callable[[int], None] = lambda count: None
 ) -> Iterator[Fault]:
-    """All faults, as they are found; `tell` hears how many links were read. Memory stays flat.
+    """Verify the audit trail and the tracked tables, and yield each fault as it is found. Memory use stays flat.
 
-    All of it sees one moment, and nothing may be written until the last fault is taken. With `go_on`, what `anchor`
-    covers was found whole before: of the chain only what came after it is read, the registers and triggers as ever.
+    `tell` is called with the number of links read so far. All reads see one snapshot, so write nothing until the
+    iterator is exhausted. With `go_on`, the links that `anchor` covers count as already verified and are skipped;
+    tables and triggers are still checked in full.
     """
     with snapshot():
         yield from _triggers()
@@ -80,7 +85,10 @@ def verify(
 
 
 def check(links: Sequence[Link]) -> list[Fault]:
-    """What is wrong with these links, wherever in the chain they stand, and with the history rows that they hold."""
+    """Return the faults in the digests and signatures of these audit links, and in the history rows that they record.
+
+    The links need not be consecutive.
+    """
     bad = [link.sequence for link in links if not _fits(link) or not _is_signed(link)]
     return [*(Fault(Link._meta.db_table, sequence, BROKEN) for sequence in bad), *_rows(links)]
 
@@ -93,12 +101,12 @@ def _triggers() -> Iterator[Fault]:
 
 
 def _anchored(anchor: Anchor | None) -> Link | None:
-    """The link on which the anchor lies, if it still stands there."""
+    """Return the link at which the anchor was taken, or None if there is no anchor or the chain lacks that link."""
     return Link.objects.filter(sequence=anchor.count, digest=anchor.head).first() if anchor else None
 
 
 def _chain(anchor: Anchor | None, last: Link | None, tell: Callable[[int], None]) -> Iterator[Fault]:
-    """From behind `last`, else from the beginning."""
+    """Yield the faults in the audit chain after the link `last`, or in the whole chain if that is None."""
     is_anchored = anchor is None or anchor.count == 0 or last is not None
     to_read = Link.objects.order_by("sequence")
     if last is not None:
@@ -116,7 +124,7 @@ def _chain(anchor: Anchor | None, last: Link | None, tell: Callable[[int], None]
 
 
 def _are_sound(last: Link | None, links: Sequence[Link]) -> bool:
-    """Each holds on to the one before; the signature of the last then covers them all."""
+    """Return whether the links form an unbroken chain after `last`. The final link's signature then covers them all."""
     sequence, previous = (last.sequence, last.digest) if last else (0, "")
     for link in links:
         if (link.sequence, link.previous) != (sequence + 1, previous) or not _fits(link):
@@ -126,7 +134,10 @@ def _are_sound(last: Link | None, links: Sequence[Link]) -> bool:
 
 
 def _each(last: Link | None, links: Sequence[Link]) -> Iterator[Fault]:
-    """What is wrong with them, link by link. What follows a broken one has nothing to hold on to, and is not blamed."""
+    """Check the links one by one, and yield a fault for each that is missing, altered or out of order.
+
+    The link after an altered one is not reported as out of order.
+    """
     table, sequence = Link._meta.db_table, last.sequence if last else 0
     previous: str | None = last.digest if last else ""
     for link in links:
@@ -150,14 +161,14 @@ def _is_signed(link: Link) -> bool:
 
 
 def _rows(links: Sequence[Link]) -> Iterator[Fault]:
-    """The history rows of these links still say what the links hold."""
+    """Yield a fault for each of these links whose history row was deleted or differs from the link's content."""
     by_table: dict[str, dict[int, str]] = {}
     for link in links:
         by_table.setdefault(link.table, {})[link.row] = link.content
     known = tables()
     for table, contents in by_table.items():
         if table not in known:
-            continue  # the register is no more; its trail lives on in the chain
+            continue  # the model was removed; its history remains only in the chain
         found = dict(contents_of(known[table], list(contents)))
         for row, content in contents.items():
             if row not in found:
@@ -167,13 +178,19 @@ def _rows(links: Sequence[Link]) -> Iterator[Fault]:
 
 
 def _says_the_same(now: str, then: str) -> bool:
-    """Alike in every field that both have: a migration may have added, renamed or dropped some since."""
+    """Return whether two canonical JSON forms of a history row agree in every field that both have.
+
+    A migration may have added, renamed or dropped fields in between.
+    """
     new, old = json.loads(now)["values"], json.loads(then)["values"]
     return all(new[name] == value for name, value in old.items() if name in new)
 
 
 def _in_use(histories: list[Any]) -> list[Any]:
-    """Those with a row in the history or in its register: two empty tables agree, and their queries cost to build."""
+    """Return the history models whose own table or live table has any row.
+
+    Checking two empty tables would waste time.
+    """
 
     def has_rows(model: Any) -> str:
         return f"EXISTS (SELECT 1 FROM {connection.ops.quote_name(model._meta.db_table)})"  # noqa: S608
@@ -191,7 +208,7 @@ def _unlinked(model: Any) -> Iterator[Fault]:
 
 
 def _live(history: Any) -> Iterator[Fault]:
-    """Each row of the register beside the last of its history."""
+    """Yield a fault for each live row that is missing, has no history, or differs from its last history row."""
     live = history.instance_type
     table, key = live._meta.db_table, live._meta.pk.attname
     names = [field.attname for field in history.tracked_fields]
@@ -204,7 +221,9 @@ def _live(history: Any) -> Iterator[Fault]:
 
 
 def _compared(table: str, rows: Iterator[tuple], trail: Iterator[tuple]) -> Iterator[Fault]:
-    """Two lists in the order of their keys, side by side."""
+    """Walk the live rows and their last history rows, both sorted by primary key, and yield a fault for
+    each mismatch.
+    """
     row, last = next(rows, None), next(trail, None)
     while row or last:
         if row and (not last or row[0] < last[0]):

@@ -1,4 +1,7 @@
-"""版: identity and version are two tables; this is the base of the second (docs/decisions/0001)."""
+"""The base model of a register entry's versions (版).
+
+Identity and versions are separate tables (docs/decisions/0001).
+"""
 
 from datetime import date, timedelta
 from typing import Self
@@ -13,20 +16,23 @@ from nerima_core.history.models import TrackedModel, TrackedQuerySet
 
 
 def in_force_on(day: date) -> Q:
-    """基準日: the condition that a version's period holds `day`; periods are half-open."""
+    """Return a Q for the versions in force on `day` (基準日). `valid_to` is exclusive."""
     return Q(valid_from__lte=day) & (Q(valid_to__isnull=True) | Q(valid_to__gt=day))
 
 
 class VersionQuerySet(TrackedQuerySet):
-    """As-of questions; the day is always given."""
+    """A QuerySet of versions that can be filtered by the day on which they are in force."""
 
     def as_of(self, day: date) -> Self:
-        """基準日: the versions in force on `day`."""
+        """Filter to the versions in force on `day` (基準日)."""
         return self.filter(in_force_on(day))
 
 
 class VersionModel(CountedSaves, TrackedModel):
-    """版: one state of something that lives on; the fields stand here, foreign keys point to the identity."""
+    """Abstract model for one version (版) of a register entry, with its validity period.
+
+    The entry's fields are stored on its versions, while other tables' foreign keys point to its identity row.
+    """
 
     replaces = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="replaced_by", verbose_name="変更前の版"
@@ -49,24 +55,30 @@ class VersionModel(CountedSaves, TrackedModel):
         ]
 
     def in_force(self, day: date) -> bool:
-        """Whether `day` lies in this version's period."""
+        """Return whether `day` lies in this version's validity period."""
         return self.valid_from is not None and self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
 
     @property
     def last_day(self) -> date | None:
-        """The last day in force, as paper writes it (…まで); None while there is no end."""
+        """The version's last day in force, as documents print it (…まで), or None if it has no end."""
         return self.valid_to - timedelta(days=1) if self.valid_to else None
 
     @property
     def call_off(self) -> CallOff | None:
-        """Return how it was called off after its acceptance. Only a version that may have been costs a query."""
+        """The cancellation (取りやめ) of this version after its acceptance, or None.
+
+        It takes a query only if the version is withdrawn or marked as cancelled.
+        """
         if getattr(self, "status", "") != "withdrawn" and not getattr(self, "is_called_off", False):
             return None
         return call_off_in(list(self.history.order_by("history_id")))
 
 
 def too_early(on: date, starts: date | None, *, today: date) -> str:
-    """Why a version that starts on `starts` cannot end on `on`: only after its first day. Empty when it can."""
+    """Return an error message if a version that starts on `starts` cannot end on `on`, else "".
+
+    A version can end only after its first day.
+    """
     if starts is None or on > starts:
         return ""
     if starts > today:

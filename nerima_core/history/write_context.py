@@ -1,4 +1,4 @@
-"""The one write path: who writes what and why, known to every history row that the write leaves."""
+"""The context of the write in progress: its actor, action, reason and request id, which every history row records."""
 
 from contextlib import AbstractContextManager
 from contextvars import ContextVar
@@ -7,7 +7,7 @@ from typing import NamedTuple, Protocol
 
 
 class ActorText(NamedTuple):
-    """操作者: the actor's name, department and role as they read at the moment of the write."""
+    """The actor's (操作者) name, department and role as text, at the moment of a write."""
 
     name: str
     department: str
@@ -15,23 +15,23 @@ class ActorText(NamedTuple):
 
 
 class Actor(Protocol):
-    """Whoever can stand in the trail: a user, or the system itself (pk None)."""
+    """Whoever a write is attributed to in the audit trail: a user, or the system itself (pk None)."""
 
     @property
     def pk(self) -> int | None:
-        """The user's number."""
+        """The user's primary key, or None for the system."""
 
     def acting_as(self, action: str = "") -> ActorText:
-        """The texts that the trail keeps of whoever does `action`."""
+        """Return the name, department and role that the audit trail records for this actor doing `action`."""
 
 
 class SystemActor:
-    """システム: commands that nobody in particular started."""
+    """The actor that the audit trail records for writes that no user made, such as those of commands."""
 
     pk: int | None = None
 
     def acting_as(self, action: str = "") -> ActorText:
-        """Name and role read 「システム」; there is no department."""
+        """Return "システム" as the name and role for the audit trail, with no department."""
         return ActorText("システム", "", "システム")
 
 
@@ -40,7 +40,7 @@ SYSTEM = SystemActor()
 
 @dataclass(frozen=True)
 class WriteContext:
-    """One write in progress."""
+    """The actor, action and reason of a tracked write in progress."""
 
     actor: Actor
     action: str
@@ -52,20 +52,20 @@ _request_id: ContextVar[str] = ContextVar("history_request_id", default="")
 
 
 def current_write() -> WriteContext | None:
-    """The write in progress, or None outside `save_as`."""
+    """Return the tracked write in progress, or None outside `save_as`."""
     return _current.get()
 
 
 def writing(write: WriteContext) -> AbstractContextManager[object]:
-    """Everything saved inside belongs to `write`."""
+    """Return a context manager that attributes every save inside it to `write`."""
     return _current.set(write)
 
 
 def current_request_id() -> str:
-    """The id that ties together all rows written by one request or command; empty outside both."""
+    """Return the id shared by all history rows that the current request or command writes; "" outside both."""
     return _request_id.get()
 
 
 def request_id(value: str) -> AbstractContextManager[object]:
-    """All writes inside carry `value` as their request id."""
+    """Return a context manager in which every history row gets `value` as its request id."""
     return _request_id.set(value)

@@ -1,4 +1,4 @@
-"""Notifications of access changes (権限の変更): to 監査 and the office, and of a request to the administrators."""
+"""Notifies the auditors and the office of access changes (権限の変更), and administrators of requests for one."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -15,7 +15,10 @@ from nerima_core.organization.models import AccessChange, AccessChangeStatus, Ro
 
 
 def notify(sender: Any, rows: Sequence[AccessChange], **kwargs: Any) -> None:
-    """Receiver of `rows_written`: one notice a person, however many rows an import writes."""
+    """Notify the people concerned of written AccessChange rows, with one notice per person however many rows there are.
+
+    It is a receiver of `rows_written`.
+    """
     if _continues_reorganization(rows):
         return
     recipients, text = _message(rows[0])
@@ -40,7 +43,10 @@ def _message(change: AccessChange) -> tuple[list[User], str]:
 
 
 def _continues_reorganization(rows: Sequence[AccessChange]) -> bool:
-    """A reorganisation moves its people one by one; its first notice leads to all of them."""
+    """Return whether this request is a reorganization that has already written an access change.
+
+    A reorganization moves its people one by one, and its first notice links to all of them.
+    """
     write, request = current_write(), current_request_id()
     if write is None or write.action != REORGANIZE or not request:
         return False

@@ -1,4 +1,4 @@
-"""Delivery of one mail (メールの送信), and whose fault a failure is: the recipient's or the server's."""
+"""Sends one mail, and classifies a failure as the recipient's fault or the server's."""
 
 import re
 import smtplib
@@ -26,26 +26,35 @@ _FULL_NAME = re.compile(r"(?:[a-z0-9-]+\.)+[a-z][a-z0-9-]*", re.IGNORECASE)
 
 
 class Undelivered(Exception):
-    """A final failure. Its text is one line, "address reason", which `notices.queue` reads from the traceback."""
+    """Raised for a mail failure that must not be retried.
+
+    Its message is one line, "address reason", which `notices.queue` reads from the traceback.
+    """
 
 
 class ServerFault(OSError):
-    """The server did not take the mail, and may later. Its text is one line without the recipient, read likewise."""
+    """Raised when the server did not accept a mail but may on a retry.
+
+    Its message is one line without the recipient, which `notices.queue` reads from the traceback.
+    """
 
 
 class ServerUnavailable(ServerFault):
-    """It failed before it knew of the mail, so any other mail would fail too."""
+    """Raised when the connection to the mail server cannot be opened, so that any other mail would fail too."""
 
 
 class _Unacknowledged(Exception):
-    """The server has the whole message and did not say what became of it: another attempt could be another copy."""
+    """Raised when the server got the whole message but neither accepted nor rejected it.
+
+    A retry could send it twice.
+    """
 
 
 class _Connection(smtplib.SMTP):
     _code = 0  # of the last reply
 
     def ehlo_or_helo_if_needed(self) -> None:
-        """A host without a full name, such as a container, gives its address (RFC 5321, 4.1.4)."""
+        """Greet the server, with this host's IP address if it has no fully qualified name (RFC 5321, 4.1.4)."""
         if self.sock and not _FULL_NAME.fullmatch(self.local_hostname):
             address = self.sock.getsockname()[0]
             self.local_hostname = f"[IPv6:{address}]" if ":" in address else f"[{address}]"
@@ -72,14 +81,14 @@ class _TlsConnection(_Connection, smtplib.SMTP_SSL):
 
 
 class _SevenBitMessage(mail.EmailMessage):
-    """Not every server takes a byte of 8 bits (RFC 6152)."""
+    """An EmailMessage encoded in 7 bits, because not every server accepts 8-bit data (RFC 6152)."""
 
     def message(self, *, policy: Policy[EmailMessage] = SMTP) -> EmailMessage:  # type: ignore[override]
         return super().message(policy=policy.clone(cte_type="7bit"))
 
 
 class SmtpBackend(smtp.EmailBackend):
-    """The mailer of a ward that names a mail server."""
+    """The SMTP email backend that is used when a mail server is configured."""
 
     @property
     def connection_class(self) -> type[smtplib.SMTP]:
@@ -91,10 +100,14 @@ class SmtpBackend(smtp.EmailBackend):
 
 
 def deliver(address: str, subject: str, text: str, *, key: str) -> None:
-    """`key` makes the Message-ID, by which a server knows a repeated mail. Raises Undelivered, and OSError to retry."""
+    """Send one mail. Raises Undelivered for a final failure, and OSError for one that should be retried.
+
+    `key` forms the Message-ID, by which a server can recognise a repeated mail.
+    """
     backend = mail.mailers.default
     domain = _sender().rpartition("@")[2]
-    headers = {"Message-ID": f"<{key}@{domain}>", "Auto-Submitted": "auto-generated"}  # no absence reply (RFC 3834)
+    # suppresses out-of-office replies (RFC 3834)
+    headers = {"Message-ID": f"<{key}@{domain}>", "Auto-Submitted": "auto-generated"}
     if isinstance(backend, SmtpBackend):
         with _session(address) as server:
             server.send_messages([_SevenBitMessage(subject, text, to=[address], headers=headers)])
@@ -103,7 +116,10 @@ def deliver(address: str, subject: str, text: str, *, key: str) -> None:
 
 
 def probe(address: str) -> None:
-    """Go as far as the recipient, and send nothing. Raises what `deliver` does."""
+    """Check that the SMTP server accepts the sender and this recipient, without sending a message.
+
+    Raises Undelivered or OSError, as `deliver` does.
+    """
     with _session(address) as server:
         connection = cast("smtplib.SMTP", server.connection)
         connection.ehlo_or_helo_if_needed()
@@ -133,7 +149,7 @@ def _session(address: str) -> Iterator[SmtpBackend]:
             raise Undelivered(f"{address} {words[:200]}") from error
         raise fault(re.sub(re.escape(address), "宛先", words, flags=re.IGNORECASE)[:200]) from error
     finally:
-        with suppress(OSError):  # a failed QUIT changes nothing of what became of the mail
+        with suppress(OSError):  # a failed QUIT does not affect whether the mail was sent
             backend.close()
 
 

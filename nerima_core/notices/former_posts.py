@@ -1,4 +1,4 @@
-"""Hides the typed words of the notices that a user received in a post that they no longer hold."""
+"""Hides the user-entered text of notices that a user received in a role or department that they have since left."""
 
 from datetime import date, datetime, time
 from itertools import zip_longest
@@ -11,7 +11,11 @@ from nerima_core.organization.models import Assignment, User
 
 
 def with_readable_text(notices: QuerySet[Notice], user: User) -> QuerySet[Notice]:
-    """Annotate `readable_text`: the whole text, or only that of the mail if `user` has since lost a role or a 課."""
+    """Annotate the notices with `readable_text`, the text that `user` may read.
+
+    It is the full text, or only the mail's wording if the notice was sent while they held an assignment that they have
+    since lost.
+    """
     readable = Case(When(_sent_in_former_post(user), then="mail_text"), default="text", output_field=TextField())
     return notices.annotate(readable_text=readable)
 

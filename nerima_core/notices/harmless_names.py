@@ -1,4 +1,4 @@
-"""The names by which mail and calendar files may call a row. A row of any other model goes unnamed."""
+"""The row names that are safe to use in mail and calendar files. A row of a model not listed here is not named."""
 
 from collections.abc import Callable, Collection
 from operator import attrgetter
@@ -7,8 +7,8 @@ from django.db.models import Model
 
 CLOSED_ITEM = "非公開の議題"
 
-# Format strings over `row`. Declare only numbers, dates and the names of activities, files, proposals, meetings and
-# the organization: any other text that a user types may tell of a person.
+# Format strings over `row`. Declare only numbers, dates and the names of activities, files, proposals, meetings and the
+# organization: any other text that a user enters may identify a person.
 _NAMES = {
     "assessments.AssessedWork": "{row}",
     "assessments.Assessment": "{row}",
@@ -45,7 +45,7 @@ _NAMES = {
     "safeguards.SafeguardPlan": "{row}",
     "safeguards.SelfCheck": "{row}",
 }
-# These rows are called by the name of the row to which the attribute leads.
+# These rows take the name of the parent row that the attribute points to.
 _PARENTS = {
     "councils.AgendaItem": "meeting",
     "councils.FollowUp": "meeting",
@@ -61,18 +61,24 @@ _CLOSED: dict[str, Callable[[], Collection[int]]] = {}
 
 
 def register_closed(model: type[Model], read_keys: Callable[[], Collection[int]]) -> None:
-    """Withhold the names of the rows whose keys `read_keys` returns, because the council hears them in private."""
+    """Register a function that returns the primary keys of the model's rows that the council hears in closed session.
+
+    Mail and calendar files then withhold those rows' names.
+    """
     _CLOSED[model._meta.label] = read_keys
 
 
 class HarmlessNames:
-    """Names rows for mail and calendar files. One instance queries a model's closed rows only once."""
+    """Gives rows names without personal data, for mail and calendar files.
+
+    An instance looks up each model's closed-session rows only once.
+    """
 
     def __init__(self) -> None:
         self._closed: dict[str, Collection[int]] = {}
 
     def of(self, row: Model | None) -> str:
-        """Return the harmless name of `row`, or an empty string if its model declares none."""
+        """Return a name for `row` that is safe to use in mail, or "" if its model declares none."""
         if row is None:
             return ""
         label = row._meta.label

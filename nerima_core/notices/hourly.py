@@ -1,6 +1,6 @@
-"""毎時の確認: what the worker looks at each hour, after a start and after the night's work.
+"""The periodic jobs that the worker runs every hour, after it starts, and after the nightly run.
 
-Its entry comes after everything else that is due, so that what is just being caught up with is not taken for stuck.
+Their queue entry has a lower priority than other due work, so that a backlog being worked off is not reported as stuck.
 """
 
 from collections.abc import Callable
@@ -22,7 +22,7 @@ _works_at_start: list[str] = []
 
 
 def register(work: periodic_jobs.Work, name: str = "", *, at_start: bool = True) -> None:
-    """Have `work` done each hour; called while the applications start."""
+    """Register `work` to run every hour and, with `at_start`, when the worker starts. Call it while the apps start."""
     name = periodic_jobs.define(work, name)
     _works.append(name)
     if at_start:
@@ -30,7 +30,10 @@ def register(work: periodic_jobs.Work, name: str = "", *, at_start: bool = True)
 
 
 def giving_way(work: Callable[[date, Callable[[], bool]], bool]) -> periodic_jobs.Work:
-    """For long work that stops, and returns False, when a job or a mail waits. It is called again after those."""
+    """Wrap long hourly work so that it gives way to queued jobs and mail, and resumes after them.
+
+    `work` receives today's date and a function that says whether any are waiting. It returns False if it stopped early.
+    """
 
     def chore(now: datetime) -> None:
         if not work(timezone.localdate(now), queue.is_waited_for):
@@ -41,7 +44,7 @@ def giving_way(work: Callable[[date, Callable[[], bool]], bool]) -> periodic_job
 
 @transaction.atomic
 def plan(at: datetime) -> None:
-    """The next look is `at` that time, in place of one that waits."""
+    """Schedule the next hourly run for `at`, replacing any pending one. Does nothing unless WATCH_OPERATION is set."""
     if settings.WATCH_OPERATION:
         DBTaskResult.objects.filter(task_path=run_hourly.module_path, status=TaskResultStatus.READY).delete()
         run_hourly.using(run_after=at, priority=-1).enqueue()
@@ -49,12 +52,15 @@ def plan(at: datetime) -> None:
 
 @transaction.atomic
 def plan_start(now: datetime) -> None:
-    """Queue the chores of a worker's start. The others keep their hour, however often the worker is started."""
+    """Queue the periodic jobs that run when the worker starts.
+
+    The regular hourly run keeps its time, however often the worker is restarted.
+    """
     if not settings.WATCH_OPERATION:
         return
     waiting = DBTaskResult.objects.filter(task_path=run_hourly.module_path, status=TaskResultStatus.READY)
     next_run = waiting.aggregate(time=Max("run_after"))["time"] or now + timedelta(hours=1)
-    # Until its first round, an upgraded ward takes each new task for one that its owner already knew.
+    # Run at once after an upgrade: until the first run, each new task is treated as already known to its owner.
     is_upgraded = Reminder.objects.filter(key=Reminder.UPGRADE, kept_until=timezone.localdate(now)).exists()
     if is_upgraded or next_run <= now:
         plan(now)
@@ -68,6 +74,6 @@ def run_at_start(now: datetime) -> None:
 
 
 def run(now: datetime) -> None:
-    """Plan the next look, then take this one."""
+    """Schedule the next hourly run, then run all the hourly jobs."""
     plan(now + timedelta(hours=1))
     periodic_jobs.run(_works, now)

@@ -1,4 +1,4 @@
-"""Lets a higher app keep a notice out of the mail. A mail may have waited for days, and be untrue by then."""
+"""Lets a higher-level app stop a notice from being mailed. A mail may have been queued for days, and be out of date."""
 
 from collections.abc import Callable
 
@@ -6,7 +6,10 @@ _filters: list[Callable[[str], bool]] = []
 
 
 def register(is_worth_mailing: Callable[[str], bool]) -> None:
-    """Have the function asked with each notice's URL, before its mail is queued and again before it is sent."""
+    """Register a filter that takes a notice's URL and returns whether to mail the notice.
+
+    It is called before the mail is queued, and again before it is sent.
+    """
     _filters.append(is_worth_mailing)
 
 

@@ -1,7 +1,7 @@
-"""The part of a notice that may leave by mail.
+"""Controls which part of a notice's text may be sent by mail.
 
-A plain string never leaves, because it may contain what somebody typed. As with Django's `mark_safe`, the caller
-declares a text harmless, and any string operation on it drops the declaration.
+A plain string is never mailed, because it may contain user input. As with Django's `mark_safe`, the caller marks a text
+as safe, and any string operation on it drops the mark.
 """
 
 from urllib.parse import urlsplit
@@ -17,21 +17,27 @@ GENERIC = "お知らせがあります。"
 
 
 class Mailable(str):
-    """The text of a notice, with the wording that its mail may have."""
+    """A notice's text that is marked for mailing. `in_mail` is the wording that the mail may contain."""
 
     __slots__ = ("in_mail",)
     in_mail: str
 
 
 def mailable(text: str, *, in_mail: str = "") -> Mailable:
-    """Declare that `text` has only fixed words, dates, numbers and harmless names, or else that `in_mail` has."""
+    """Mark a notice's text as safe to mail, or give a safe wording for the mail in `in_mail`.
+
+    Safe means only fixed text, dates, numbers and the names from `HarmlessNames`.
+    """
     marked = Mailable(text)
     marked.in_mail = in_mail or str(text)
     return marked
 
 
 def about(subject: str, words: str) -> str:
-    """Return `subject` followed by `words`. The mail has each of the two only if it is declared mailable."""
+    """Return a notice's text made of `subject` followed by `words`.
+
+    The mail includes `subject` only if it is marked mailable, and `words` only if both are.
+    """
     if not isinstance(subject, Mailable):
         return subject + words
     ending = words.in_mail if isinstance(words, Mailable) else f"について、{GENERIC}"
@@ -39,18 +45,26 @@ def about(subject: str, words: str) -> str:
 
 
 def named(noun: str, row: Model) -> Mailable:
-    """Return a subject such as 案件「…」, which the mail calls by the row's harmless name or by `noun` alone."""
+    """Return a notice's subject such as 案件「…」.
+
+    The mail uses the row's mail-safe name, or `noun` alone if it has none.
+    """
     name = HarmlessNames().of(row)
     return mailable(f"{noun}「{row}」", in_mail=f"{noun}「{name}」" if name else noun)
 
 
 def with_note(text: str, note: str) -> Mailable:
-    """Declare `text` mailable, and append a `note`, such as a typed reason, that stays in the application."""
+    """Return `text` marked as safe to mail, with `note` appended in the application only.
+
+    The note may be user input, such as a reason.
+    """
     return mailable(text + note, in_mail=text)
 
 
 def mail_text_of(text: str, url: str) -> str:
-    """Return the declared wording of `text`, or else a sentence that only names the page at `url`."""
+    """Return the wording to mail for a notice: its mailable form, or else a generic sentence naming the
+    page at `url`.
+    """
     if isinstance(text, Mailable):
         return text.in_mail
     try:

@@ -1,4 +1,4 @@
-"""Notifies of the actions in `organization.permissions.notified_actions`, in the transaction that writes them."""
+"""Creates the notices for the actions in `organization.permissions.notified_actions`, in the same transaction."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -25,9 +25,10 @@ from nerima_core.organization.permissions.notified_actions import OUTCOMES, Outc
 
 
 def notify(sender: type[TrackedModel], rows: Sequence[TrackedModel], **kwargs: object) -> None:
-    """Receiver of `rows_written`: one notice a person for all `rows`, and none for the actor.
+    """Notify the people concerned of an action's outcome, with one notice per person for all `rows`.
 
-    What the system writes is taken over from old papers, and news to nobody.
+    It is a receiver of `rows_written`. The actor is not notified. Writes by the system notify nobody, since they only
+    carry over old documents.
     """
     write = current_write()
     outcome = OUTCOMES.get(write.action) if write else None
@@ -49,7 +50,7 @@ def notify(sender: type[TrackedModel], rows: Sequence[TrackedModel], **kwargs: o
     for user, its in news.items():
         if user.pk != write.actor.pk:
             more = f"（ほか{len(its) - 1:,}件）" if len(its) > 1 else ""
-            # For whoever asked from another department, it is only news.
+            # A requester from another department is informed, but gets no task.
             is_asked = outcome.task and all(user in members(outcome.subject, row) for row in its)
             tasks = [(outcome.task, row) for row in its if is_asked]
             tell(user, _text(outcome, its[0], more), _url(outcome.subject, its[0]), tasks)
@@ -65,7 +66,7 @@ def _has_happened(outcome: Outcome, row: TrackedModel) -> bool:
 
 
 def _joint_lead(subject: Subject, row: TrackedModel) -> tuple[Subject, TrackedModel] | None:
-    """The lead of `row`, if this request has brought it into the same state."""
+    """Return the row's lead row, with its Subject, if this request gave the lead the same status; else None."""
     if not (subject.lead and (request := current_request_id()) and (lead := getattr(row, subject.lead[0]))):
         return None
     is_joint = lead.history.filter(request_id=request, status=row.serializable_value("status")).exists()
@@ -80,7 +81,9 @@ def _departments(subject: Subject, row: TrackedModel) -> Iterator[Department]:
 
 
 def _asker(subject: Subject, row: TrackedModel) -> list[User]:
-    """While they may still see the row."""
+    """Return a list of the user who last made the subject's request on this row, or `[]` if they may not
+    view the row.
+    """
     if not subject.request:
         return []
     asked = row.history.filter(action=subject.request).order_by("-history_id").values("history_user_id")[:1]

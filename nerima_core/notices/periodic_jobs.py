@@ -1,7 +1,7 @@
-"""定期処理: the pieces of work that the worker does by itself. Each fails alone.
+"""Runs the worker's periodic jobs (定期処理), isolating each one's failure from the others.
 
-A chore has an entry in the queue from when it begins until it has succeeded. So one that raises, or takes its process
-with it, is tried again as any entry is (notices.queue), and the operator sees it there (operations.health.problems).
+A job has a queue entry from its start until it succeeds. So one that raises or kills its process is retried like any
+entry (`notices.queue`), and the operator sees it there (`operations.health.problems`).
 """
 
 import logging
@@ -22,14 +22,14 @@ _WORKS: dict[str, Work] = {}
 
 
 def define(work: Work, name: str = "") -> str:
-    """Make `work` known; returns the name under which the queue stores it and the operator reads it."""
+    """Register `work` as a periodic job, and return the name that the queue stores and the operator sees."""
     name = name or f"定期処理{len(_WORKS) + 1}"
     _WORKS[name] = work
     return name
 
 
 def run(names: Iterable[str], now: datetime) -> None:
-    """Do each of them, whatever becomes of the others."""
+    """Run each of the named periodic jobs. A failure is logged, and does not stop the others."""
     for name in names:
         try:
             _attempt(name, now)
@@ -39,7 +39,10 @@ def run(names: Iterable[str], now: datetime) -> None:
 
 
 def repeat(name: str, now: datetime) -> None:
-    """A later try, for the queue, which hears what it raises. A chore of an earlier release has nothing left to do."""
+    """Retry a periodic job for the queue, letting its exceptions propagate.
+
+    An unknown name, such as that of an earlier release's job, is ignored.
+    """
     if name in _WORKS:
         _WORKS[name](now)
 
@@ -55,7 +58,7 @@ def _attempt(name: str, now: datetime) -> None:
         _reconnect()
         entry.set_failed(fault)
         queue.try_later(entry)
-    except SystemExit, KeyboardInterrupt:  # a stop is no failure
+    except SystemExit, KeyboardInterrupt:  # a shutdown is not a failure
         _reconnect()
         queue.put_back(entry, now)
         raise
@@ -65,7 +68,11 @@ def _attempt(name: str, now: datetime) -> None:
 
 @transaction.atomic
 def _claim(name: str) -> DBTaskResult | None:
-    """None while a worker has it in hand, or has died of it: then it waits for its turn, and ends no start."""
+    """Claim and return the periodic job's queue entry, creating it if needed.
+
+    Returns None if the job is running or has killed a worker. It then waits for its retry, so that it cannot crash
+    every start.
+    """
     entries = DBTaskResult.objects.select_for_update().filter(task_path=run_chore.module_path)
     entry: DBTaskResult | None = (
         entries.exclude(status=TaskResultStatus.SUCCESSFUL).filter(args_kwargs__args__0=name).first()

@@ -1,4 +1,4 @@
-"""What the worker does for the tasks that send a signal. An exception here fails the task."""
+"""Signal receivers that do the work of the worker's background tasks. An exception here fails the task."""
 
 from django.dispatch import receiver
 from django.utils import timezone
@@ -11,7 +11,10 @@ from nerima_core.notices.signals import chore_due, hour_due, job_due, night_due
 
 @receiver(job_due)
 def do_job(job_pk: int, **kwargs: object) -> None:
-    """Run the job, then the day's housekeeping if it is still to do and no print would wait for it."""
+    """Run the background job, then the daily housekeeping if it is still due.
+
+    Housekeeping is skipped after an interactive job, so that no print has to wait for it.
+    """
     jobs.run(job_pk)
     if not jobs.is_interactive(Job.objects.get(pk=job_pk)):
         housekeeping.tidy_daily(timezone.now())
@@ -26,7 +29,7 @@ def do_night(**kwargs: object) -> None:
 
 @receiver(hour_due)
 def do_hour(is_start: bool = False, **kwargs: object) -> None:
-    """Run the hourly work."""
+    """Run the hourly jobs or, with `is_start`, only those registered for the worker's start."""
     if is_start:
         hourly.run_at_start(timezone.now())
     else:
@@ -35,6 +38,6 @@ def do_hour(is_start: bool = False, **kwargs: object) -> None:
 
 @receiver(chore_due)
 def do_chore(name: str, **kwargs: object) -> None:
-    """Try a chore again."""
+    """Retry the named periodic job."""
     with stoppable():
         periodic_jobs.repeat(name, timezone.now())

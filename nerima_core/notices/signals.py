@@ -1,11 +1,11 @@
-"""Sent by the tasks when the worker reaches them, and received in `notices.receivers`.
+"""Signals that the background tasks send when the worker runs them; `notices.receivers` does the work.
 
 Jobs and the nightly run enqueue their own tasks, so the tasks cannot import them.
 """
 
 from django.dispatch import Signal
 
-job_due = Signal()  # job_pk
+job_due = Signal()  # sent with `job_pk`
 night_due = Signal()
 hour_due = Signal()
-chore_due = Signal()  # name
+chore_due = Signal()  # sent with the periodic job's `name`

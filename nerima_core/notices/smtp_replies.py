@@ -1,4 +1,4 @@
-"""Reads a mail server's refusal. Servers disagree on status codes, so their words count too."""
+"""Classifies a mail server's error replies. Servers disagree on status codes, so the reply's text is checked too."""
 
 import re
 import smtplib
@@ -26,12 +26,15 @@ _FOR_NOW = re.compile(r"gr[ae]y.?list|temporar|later|rate limit|too many")
 
 
 def words_of(reply: str) -> str:
-    """Return the reply in lower case, without addresses and hosts, which may be called relay or sender."""
+    """Return an SMTP reply in lower case, without addresses and host names, which could contain "relay" or "sender"."""
     return _ADDRESS_OR_HOST.sub("", reply.lower())
 
 
 def is_temporary(error: OSError) -> bool:
-    """Servers also give a 4xx code for what only a changed setting mends, so that no mail is lost meanwhile."""
+    """Return whether an SMTP error is likely to go away by itself.
+
+    A 4xx code is not enough: servers also give one for configuration problems, so that no mail is lost meanwhile.
+    """
     code, reply = reply_of(error)
     words = words_of(reply)
     is_lasting = any(pattern.search(words) for pattern in (WANTS_TLS, WANTS_SIGN_IN, REFUSES_RELAY, _FOR_GOOD))
@@ -39,7 +42,7 @@ def is_temporary(error: OSError) -> bool:
 
 
 def reply_of(error: OSError) -> tuple[int, str]:
-    """Return the reply's code, or 0 without a reply; and all that is known, on one line."""
+    """Return an SMTP error's reply code (0 if there was no reply) and its message on one line."""
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         error = smtplib.SMTPResponseException(*next(iter(error.recipients.values())))
     if isinstance(error, smtplib.SMTPResponseException):
@@ -48,7 +51,11 @@ def reply_of(error: OSError) -> tuple[int, str]:
 
 
 def blames_recipient(error: OSError, *, sender: str, recipient: str) -> bool:
-    """Servers also refuse a sender or a relay only at RCPT, and some an unknown mailbox only after the message."""
+    """Return whether an SMTP error permanently rejects the recipient's address, rather than the sender or this host.
+
+    The stage does not decide it: servers may reject a sender or a relay only at RCPT, and an unknown mailbox only after
+    the message.
+    """
     code, reply = reply_of(error)
     is_at_recipient = isinstance(error, smtplib.SMTPRecipientsRefused)
     if code < _PERMANENT or not (is_at_recipient or isinstance(error, smtplib.SMTPDataError)):

@@ -1,4 +1,4 @@
-"""The subject of a notice's mail. Japanese has no spaces, so only punctuation shows where a word surely ends."""
+"""Builds the subject line of a notice's mail. Japanese has no spaces, so a text is cut only at punctuation."""
 
 import re
 
@@ -9,7 +9,10 @@ _CLAUSE_END = re.compile(r"(?<=[」』）])|(?<=.)(?=[、， ])")
 
 
 def subject_of(text: str) -> str:
-    """Return the sentences that fit, or else the first one, which is shortened only if it is very long."""
+    """Return a mail subject made of the text's leading sentences that fit, or else of its first sentence.
+
+    That sentence is shortened only if it is very long.
+    """
     line = " ".join(text.split())
     sentence_ends = [match.end() for match in _SENTENCE_END.finditer(line)]
     length = max((end for end in sentence_ends if end <= USUAL_LENGTH), default=sentence_ends[0])

@@ -1,7 +1,8 @@
-"""権限の変更: the rules for a role that reads requests or incidents, and for another person's credentials.
+"""The rules for access changes (権限の変更): roles that can read requests or incidents, and another user's credentials.
 
-Such a change needs a reason and is recorded. What would give an administrator more access needs a second one.
-Assignments are written by pages, the admin and the import, so the rules for them listen to the write itself.
+Such a change needs a reason and is recorded. One that would give an administrator more access needs a second
+administrator's approval. Pages, the admin and the import all write assignments, so their rules are enforced by a
+receiver of the write itself.
 """
 
 from collections.abc import Sequence
@@ -24,14 +25,14 @@ from nerima_core.organization.models import AccessChange, AccessChangeKind, Acce
 READING_ROLES = frozenset(
     role for action in ("view_disclosurerequest", "view_incident") for role in rules.RULES[action].grants
 ) & (set(Role) - {Role.SYSTEM})
-# An administrator approves the requests of the others.
+# ADMIN is included because administrators approve one another's requests.
 WATCHED_ROLES = READING_ROLES | {Role.ADMIN}
 ASSIGNMENT_COLUMNS = ("id", "user_id", "department_id", "role", "valid_from", "valid_to", "stands_in_for_id")
 REORGANIZE, IMPORT = "reorganize", "import_register"
 
 
 class ApprovalRequired(DomainError):
-    """An administrator's own role, on a page that takes no request for it."""
+    """Raised when an administrator extends their own role on a page that cannot request another's approval."""
 
     def __init__(self, others: Sequence[User]) -> None:
         names = "、".join(user.name for user in others[:3])
@@ -42,14 +43,17 @@ class ApprovalRequired(DomainError):
 
 
 def approvers(actor: Actor) -> list[User]:
-    """The administrators who could approve what `actor` asks for; none for a command on the server."""
+    """Return the other administrators, who could approve a request by `actor`; `[]` if the actor is not a user."""
     if not isinstance(actor, User):
         return []
     return [user for user in holders([Role.ADMIN], timezone.localdate()) if user != actor]
 
 
 def is_self_grant(assignment: Assignment, before: Any, actor: Actor) -> bool:
-    """Whether `assignment`, which was `before` (None: new), lets `actor` read more, or on more days."""
+    """Return whether `actor` gives themselves a role that reads requests or incidents, or extends its period.
+
+    `before` is the assignment's previous state, or None if it is new.
+    """
     if assignment.user_id != actor.pk or assignment.role not in READING_ROLES:
         return False
     if assignment.is_cancelled:
@@ -63,10 +67,13 @@ def is_self_grant(assignment: Assignment, before: Any, actor: Actor) -> bool:
 
 
 def watch_assignments(sender: Any, rows: Sequence[Assignment], **kwargs: Any) -> None:
-    """Receiver of `rows_written`. Raises ReasonRequired, ApprovalRequired; the write is rolled back then."""
+    """Check each written assignment of a sensitive role, and record it as an AccessChange.
+
+    It is a receiver of `rows_written`. Raises ReasonRequired or ApprovalRequired, which rolls the write back.
+    """
     write = current_write()
     if write is None or (write.actor.pk is None and write.action != IMPORT):
-        return  # the demo and the first administrator
+        return  # the system's writes, such as the demo data and the first administrator, are exempt
     changes = []
     for row, before in zip(rows, _before(rows), strict=True):
         if row.role in WATCHED_ROLES or (before is not None and before.role in WATCHED_ROLES):
@@ -76,7 +83,10 @@ def watch_assignments(sender: Any, rows: Sequence[Assignment], **kwargs: Any) ->
 
 
 def watch_users(sender: Any, rows: Sequence[User], **kwargs: Any) -> None:
-    """Receiver of `rows_written`: an administrator who is made inactive approves nothing, so that is told too."""
+    """Record an AccessChange when an administrator is deactivated, since they can then approve nothing.
+
+    It is a receiver of `rows_written`.
+    """
     write, inactive = current_write(), {row.pk: row for row in rows if not row.is_active}
     if write is None or not inactive:
         return
@@ -91,7 +101,10 @@ def watch_users(sender: Any, rows: Sequence[User], **kwargs: Any) -> None:
 
 @transaction.atomic
 def request_assignment(assignment: Assignment, *, actor: User, reason: str) -> AccessChange:
-    """承認の申請 for an assignment of one's own, which is not saved. Raises NotPermitted, ReasonRequired."""
+    """Create an approval request (承認の申請) for the actor's own role assignment, without saving the assignment.
+
+    Raises NotPermitted, ReasonRequired.
+    """
     summary = _summary(assignment, Assignment.objects.filter(pk=assignment.pk).first())
     columns = {name: getattr(assignment, name) for name in ASSIGNMENT_COLUMNS}
     return _request(_change(AccessChangeKind.ROLE, actor, summary, actor, reason, assignment=columns), actor)
@@ -99,7 +112,10 @@ def request_assignment(assignment: Assignment, *, actor: User, reason: str) -> A
 
 @transaction.atomic
 def set_password(user: User, password: str, *, actor: Actor, reason: str) -> AccessChange:
-    """Set another person's password, or request it where a second administrator exists. Raises ReasonRequired."""
+    """Set another user's password, or request approval for it if a second administrator exists.
+
+    Raises ReasonRequired.
+    """
     kind, encoded = AccessChangeKind.PASSWORD, make_password(password)
     if approvers(actor):
         return _request(_change(kind, user, kind.label, actor, reason, password=encoded), actor)
@@ -107,27 +123,27 @@ def set_password(user: User, password: str, *, actor: Actor, reason: str) -> Acc
 
 
 def apply_password(user: User, encoded: str, *, actor: Actor, reason: str) -> AccessChange:
-    """Store the hash; the person chooses another password at the next sign-in."""
+    """Store the password hash and record the access change. The user must choose a new password at the next sign-in."""
     user.password, user.has_first_password = encoded, True
     user.save(update_fields=["password", "has_first_password"])
     return record(AccessChangeKind.PASSWORD, user, actor=actor, reason=reason)
 
 
 def request_factor_removal(user: User, *, actor: Actor, reason: str) -> AccessChange:
-    """承認の申請 for taking another person's second factor away."""
+    """Create an approval request (承認の申請) to remove another user's second factor."""
     kind = AccessChangeKind.SECOND_FACTOR
     return _request(_change(kind, user, kind.label, actor, reason), actor)
 
 
 def request_local_account(user: User, *, actor: Actor, reason: str) -> AccessChange:
-    """Ask for the approval of making an account local. A request that waits already is not repeated."""
+    """Create an approval request to make the user's account local, or return the one that is already pending."""
     kind = AccessChangeKind.LOCAL
     waiting = AccessChange.objects.filter(kind=kind, user=user, status=AccessChangeStatus.PENDING).first()
     return waiting or _request(_change(kind, user, kind.label, actor, reason), actor)
 
 
 def record(kind: AccessChangeKind, user: User, *, actor: Actor, reason: str) -> AccessChange:
-    """Note a change of how somebody signs in. Raises NotPermitted, ReasonRequired."""
+    """Record a change to how a user signs in as an AccessChange. Raises NotPermitted, ReasonRequired."""
     rules.require_action(actor, "change_credentials")
     return _change(kind, user, kind.label, actor, reason).save_as(actor, action="change_credentials", reason=reason)
 
@@ -143,7 +159,7 @@ def _change(kind: AccessChangeKind, user: User, summary: str, actor: Actor, reas
 
 
 def _before(rows: Sequence[Assignment]) -> list[Any]:
-    """For each, the history row before the one that was just written; None for a new assignment."""
+    """Return each assignment's history row from before the write just made, or None for a new assignment."""
     trails: dict[int, list[Any]] = {row.pk: [None] for row in rows}
     for entry in Assignment.history.filter(id__in=trails).order_by("history_id"):
         trails[entry.id].append(entry)
@@ -153,7 +169,7 @@ def _before(rows: Sequence[Assignment]) -> list[Any]:
 def _require_allowed(row: Assignment, before: Any, write: WriteContext) -> None:
     if isinstance(write.reason, actions.Untyped):
         raise ReasonRequired(f"役割「{row.title}」の付与・変更")
-    # A reorganisation carries the roles that people hold over to the successor, and its cancellation back.
+    # A reorganization only moves existing roles to the successor, and cancelling it moves them back.
     is_carried = write.action in (REORGANIZE, "cancel_reorganization")
     if not is_carried and is_self_grant(row, before, write.actor) and (others := approvers(write.actor)):
         raise ApprovalRequired(others)

@@ -9,7 +9,10 @@ _ACTION = "edit_organization"
 
 @keeping_an_administrator()
 def save_user(user: User, *, password: str, actor: User, reason: str) -> AccessChange | None:
-    """An empty `password` changes none. Returns the request, where another administrator must approve the password."""
+    """Save the user, and set the password unless `password` is empty.
+
+    Returns the pending request if another administrator must approve the password, else None.
+    """
     rules.require_action(actor, _ACTION)
     pending = None
     if password and user.pk is not None and user != actor:
@@ -28,7 +31,10 @@ def save_user(user: User, *, password: str, actor: User, reason: str) -> AccessC
 
 @keeping_an_administrator()
 def save_assignment(assignment: Assignment, *, actor: User, reason: str) -> AccessChange | None:
-    """More access for oneself is not saved where another administrator can approve it; returns that request."""
+    """Save the role assignment and return None, or return an approval request instead of saving.
+
+    Approval is requested if the actor would gain access and another administrator exists.
+    """
     rules.require_action(actor, _ACTION)
     before = Assignment.objects.filter(pk=assignment.pk).first()
     if access_changes.is_self_grant(assignment, before, actor) and access_changes.approvers(actor):

@@ -1,4 +1,4 @@
-"""The admin's filter by 課."""
+"""The admin's list filter by section (課)."""
 
 from collections.abc import Callable, Iterator
 
@@ -15,7 +15,10 @@ from nerima_core.organization.models.departments import with_predecessors
 
 
 class SectionFilter(admin.SimpleListFilter):
-    """A 課 finds its own rows and its predecessors'. It is a drop-down, because a ward has hundreds of 課."""
+    """An admin filter for the rows of a section (課) and its predecessors.
+
+    It is a drop-down, as a ward has hundreds.
+    """
 
     title = "課"
     parameter_name = "section"

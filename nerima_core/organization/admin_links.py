@@ -18,17 +18,17 @@ Link = tuple[str, str]  # label and URL
 
 
 class RowLinksAdmin(admin.ModelAdmin):
-    """The column `row_links` holds the links, at no query a row.
+    """A ModelAdmin whose column `row_links` links to each row's PDF, history and staff page, without a query per row.
 
-    staff_page   the route of a row's staff page, then the attributes that are its arguments; else the row's own URL
-    master_code  the table's code under マスタ管理, where a row without another page is shown
+    staff_page   the staff page's URL name, then the attributes that are its arguments; if empty, the row's own URL
+    master_code  the table's code in master data (マスタ管理), which shows a row that has no other page
     """
 
     staff_page: Sequence[str] = ()
     master_code = ""
 
     def get_staff_url(self, user: User, row: Model) -> str:
-        """Return the URL of the row's staff page, or nothing where `user` may not open it."""
+        """Return the URL of the row's staff page, or "" if `staff_page` names a page that `user` may not open."""
         if self.staff_page:
             route, *attributes = self.staff_page
             if not rules.may(user, route):
@@ -39,7 +39,10 @@ class RowLinksAdmin(admin.ModelAdmin):
         return row.get_absolute_url()  # type: ignore[attr-defined]
 
     def get_print_links(self, user: User, rows: Sequence[Model]) -> dict[int, list[Link]]:
-        """Return the papers that `user` may print, by the primary key of their row."""
+        """Return a dict from a row's primary key to the (label, URL) links of the PDFs that `user` may print.
+
+        The default is empty; subclasses override it.
+        """
         return {}
 
     def get_changelist_instance(self, request: HttpRequest) -> ChangeList:
@@ -58,7 +61,7 @@ class RowLinksAdmin(admin.ModelAdmin):
     def _links_of(self, user: User, row: Model, papers: list[Link]) -> list[Link]:
         route = f"admin:{self.opts.app_label}_{self.opts.model_name}"
         links = [("PDF", url) for _, url in papers]
-        if len(papers) > 1:  # the row's own page names them
+        if len(papers) > 1:  # link to the row's admin page, which lists them
             links = [(f"PDF（{len(papers)}件）", reverse(f"{route}_change", args=[row.pk]))]
         links.append(("履歴", reverse(f"{route}_history", args=[row.pk])))
         if staff_url := self.get_staff_url(user, row):

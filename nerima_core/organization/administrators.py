@@ -1,6 +1,7 @@
-"""The rule that no write leaves the municipality without an active administrator (管理者), today or later.
+"""Ensures that no write leaves the municipality without an active administrator (管理者), today or later.
 
-Only the loss of a day counts. So a new installation can begin, and a gap that is already stored can be closed in steps.
+Only a day that had an administrator and would lose them counts. So a new installation can begin, and an existing gap
+can be closed in steps.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -17,7 +18,7 @@ from nerima_core.organization.models import Assignment, Role, User
 
 
 class Term(NamedTuple):
-    """The days on which somebody is an active administrator, as in `Assignment`."""
+    """A period in which somebody is an active administrator. `valid_to` is exclusive, and None sets no limit."""
 
     valid_from: date | None
     valid_to: date | None
@@ -25,7 +26,10 @@ class Term(NamedTuple):
 
 @contextmanager
 def keeping_an_administrator() -> Iterator[None]:
-    """Lock the organization, and roll the block's writes back with LastAdministrator if they lose a day."""
+    """Lock the organization, and run the block in a transaction that must not remove the last administrator.
+
+    Raises LastAdministrator, rolling back, if today or a later day had an administrator before and has none after.
+    """
     with transaction.atomic():
         lock_organization()
         before = _terms(_stored_assignments())
@@ -34,7 +38,10 @@ def keeping_an_administrator() -> Iterator[None]:
 
 
 def check_rows(changed: Sequence[User | Assignment]) -> None:
-    """Raise LastAdministrator if saving these rows would lose a day. Forms and previews call this."""
+    """Raise LastAdministrator if saving these rows would remove the last administrator for today or a later day.
+
+    Forms and previews call this.
+    """
     stored = _stored_assignments()
     before = _terms(stored)
     after = [row for row in stored if row not in changed]
@@ -49,7 +56,7 @@ def check_rows(changed: Sequence[User | Assignment]) -> None:
 
 
 def check_terms(after: Sequence[Term]) -> None:
-    """Raise LastAdministrator if these terms, in place of all stored ones, would lose a day."""
+    """Raise LastAdministrator if replacing all administrators' terms with these would leave a covered day uncovered."""
     _compare(_terms(_stored_assignments()), after)
 
 
@@ -66,7 +73,10 @@ def _counts(assignment: Assignment) -> bool:
 
 
 def _compare(before: Sequence[Term], after: Sequence[Term]) -> None:
-    """Only today, or a day on which a term begins or ends, can be the first that is lost."""
+    """Raise LastAdministrator for the first day from today that has an administrator in `before` but none in `after`.
+
+    Only today and the days on which a term begins or ends need checking.
+    """
     today = timezone.localdate()
     days = {today}
     for term in (*before, *after):

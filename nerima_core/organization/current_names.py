@@ -1,4 +1,4 @@
-"""Departments that a text names, under the names of their successors."""
+"""Replaces the names of former departments in a text with those of their successors."""
 
 from collections.abc import Callable
 from datetime import date
@@ -8,7 +8,11 @@ from nerima_core.organization.models import Department
 
 
 def successor_names(day: date, spelling: Callable[[Department], str], between: str) -> Callable[[str], str]:
-    """Rewrites names joined by `between`. One that is in use on `day`, unknown or without a successor stays."""
+    """Return a function that replaces former departments' names in a text with their successors' names on `day`.
+
+    Names are separated by `between`, and written as `spelling` gives them. A name that is in use, unknown or without a
+    successor is unchanged.
+    """
     found: dict[str, list[str]] = {}
     if ended := list(Department.objects.filter(valid_to__lte=day).select_related("parent").order_by("valid_to")):
         lineage = Lineage(day)

@@ -1,4 +1,4 @@
-"""What 編集, the admin and an import may change of a department that is in use, and what only 組織改正 does."""
+"""Decides which fields of a department in use can be edited or imported, and which need a reorganization (組織改正)."""
 
 from datetime import date
 
@@ -9,12 +9,14 @@ from nerima_core.organization.edit_effects import changed_fields, uses_of
 from nerima_core.organization.models import Department, Succession
 
 BY_REORGANISATION = "業務や担当のある組織の{}は、「組織改正」の画面で変更してください。"
-# Put right for all days: they say whose an entry is, and under which rules.
+# Correcting these applies to all dates: they determine who owns an entry, and under which rules.
 CORRECTABLE = {"name", "parent", "valid_from", "valid_to", "is_assembly", "is_medical"}
 
 
 def refusals(stored: Department, row: Department) -> dict[str, str]:
-    """Return a message by field, for a department that is in use."""
+    """Return a dict from field name to error for each edit of a department in use that needs a reorganization
+    (組織改正).
+    """
     changed = changed_fields(stored, row)
     refused = []
     if "kind" in changed:
@@ -23,7 +25,7 @@ def refusals(stored: Department, row: Department) -> dict[str, str]:
         (row.valid_from or date.min) > timezone.localdate() or stored.predecessions.exists()
     ):
         refused.append("valid_from")
-    # An end without a successor can be taken back, so that 組織改正 can then hand the work over.
+    # An end date without a successor may be cleared, so that a reorganization can then hand the work over.
     if "valid_to" in changed and (row.valid_to or stored.successions.exists()):
         refused.append("valid_to")
     fields = [field for field in Department._meta.fields if field.name in refused]
@@ -40,7 +42,11 @@ def department_effects(stored: Department | None, row: Department) -> list[str]:
 
 
 def succession_effects(stored: Succession | None, row: Succession) -> list[str]:
-    """Whoever succeeds a department reads and continues all that it has left."""
+    """Return a description of the records affected by editing a succession between departments, for confirmation.
+
+    A successor can read and continue all of its predecessor's records. Raises ValidationError if the predecessor still
+    exists on the day.
+    """
     if stored and not changed_fields(stored, row):
         return []
     if row.before.valid_to is None or row.before.valid_to > row.on:

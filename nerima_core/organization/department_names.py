@@ -1,4 +1,4 @@
-"""A department's name, its 部 and its 実施機関 as expressions, for whatever expression gives its primary key."""
+"""Database expressions for a department's name, division (部) and organ (実施機関), given one for its primary key."""
 
 from datetime import date
 from typing import Any
@@ -9,11 +9,11 @@ from django.db.models.lookups import In
 from nerima_core.organization.models import Department, DepartmentKind, Succession
 from nerima_core.organization.models.departments import NAMED_WITH_SECTION
 
-_LEVELS = 4  # 課, 部, 局, 実施機関
+_LEVELS = 4  # section (課), division (部), bureau (局), organ (実施機関)
 
 
 def full_name_of(department: Any, *, as_on_sheet: bool = False) -> Func:
-    """As `Department.full_name`, or as `sheet_name`."""
+    """Return a database expression for the department's `full_name`, or for its `sheet_name` with `as_on_sheet`."""
     blank = "\u3000" if as_on_sheet else " "
     parents = ", ".join(f"'{kind.value}'" for kind in NAMED_WITH_SECTION)
     has_both = f"d0.kind = '{DepartmentKind.SECTION.value}' AND d1.kind IN ({parents})"
@@ -25,7 +25,10 @@ def name_of(department: Expression) -> Func:
 
 
 def successor_of(department: Expression | str, day: date) -> Func:
-    """Return the key of the one department that does its work on `day`; its own after a split or an abolition."""
+    """Return a database expression for the primary key of the department that does this one's work on `day`.
+
+    It is the department's own key if it still exists, was split, or was abolished without a successor.
+    """
     units = f'"{Department._meta.db_table}"'
     ties = f'"{Succession._meta.db_table}"'
     on = f"'{day.isoformat()}'"
@@ -45,12 +48,15 @@ def successor_of(department: Expression | str, day: date) -> Func:
 
 
 def division_of(department: Any) -> Func:
-    """The name of its 部, else of its 局; NULL for a 課 right below an 実施機関."""
+    """Return a database expression for the name of the department's division (部), or else of its bureau (局).
+
+    It is NULL for a section directly below an organ (実施機関).
+    """
     return _select(_nearest(DepartmentKind.DIVISION, DepartmentKind.BUREAU), department)
 
 
 def organ_of(department: Any) -> Func:
-    """The name of its 実施機関."""
+    """Return a database expression for the name of the organ (実施機関) that the department belongs to."""
     return _select(_nearest(DepartmentKind.ORGAN), department)
 
 
@@ -60,7 +66,10 @@ def _nearest(*kinds: DepartmentKind) -> str:
 
 
 def _select(name: str, department: Any, levels: int = _LEVELS) -> Func:
-    """Written out, because a Subquery cannot be correlated by another subquery's result, only by a field."""
+    """Return a raw subquery that selects the SQL `name` from the department (d0) joined to its ancestors (d1, d2…).
+
+    It is raw because a Django Subquery can be correlated only by a field, not by another subquery's result.
+    """
     table = f'"{Department._meta.db_table}"'  # quoted, so that `history.result_cache` sees it
     joins = (f"LEFT JOIN {table} d{level} ON d{level}.id = d{level - 1}.parent_id" for level in range(1, levels))
     return _Name(department, name=name, tables=f"{table} d0 {' '.join(joins)}", output_field=CharField())
@@ -74,7 +83,10 @@ class _Name(Func):
 
 
 class _AmongNames(In):
-    """Finds the departments once. Asked for each row, the name misleads PostgreSQL into plans that take seconds."""
+    """An `in` lookup on a department's name that finds the matching departments once.
+
+    Computing the name for each row misleads PostgreSQL into plans that take seconds.
+    """
 
     def as_sql(self, compiler: Any, connection: Any) -> Any:
         department, params = compiler.compile(self.lhs.get_source_expressions()[0])

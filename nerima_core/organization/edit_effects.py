@@ -1,6 +1,7 @@
-"""What the edit of a master changes in rows that are already stored. Such an edit is saved only once it is confirmed.
+"""Works out how an edit of master data affects rows that are already stored. Such an edit is saved only once confirmed.
 
-A master declares an `Effects`. マスタ管理 and the admin both ask it, through `effects_of`.
+Each master table declares an `Effects` function. The master pages (マスタ管理) and the admin both call it through
+`effects_of`.
 """
 
 import hashlib
@@ -14,14 +15,18 @@ from django.db.models import Model, Q, QuerySet
 from nerima_core.history.errors import DomainError
 from nerima_core.history.related_objects import dependants
 
-# (the row as stored or None, the row as edited) → what changes with it, as 「事故3件」. ValidationError refuses it.
+# (the stored row or None, the edited row) → descriptions of the affected rows, such as 「事故3件」. It may raise
+# ValidationError to reject the edit.
 Effects = Callable[[Any, Any], list[str]]
 CONFIRMED = "confirmed"
 _MEANINGLESS = {"id", "position", "source_note", "valid_from", "valid_to"}
 
 
 class Unconfirmed(DomainError):
-    """`key` confirms these effects, and no others."""
+    """Raised when an edit of master data affects stored rows and the user has not confirmed that.
+
+    Submitting `key` confirms exactly these effects.
+    """
 
     def __init__(self, effects: Sequence[str]) -> None:
         words = "、".join(dict.fromkeys(effects))
@@ -29,14 +34,17 @@ class Unconfirmed(DomainError):
         super().__init__(f"この変更は、登録済みの{words}にも反映されます。よろしければ、チェックを入れてください。")
 
     def ask_in(self, form: forms.BaseForm) -> None:
-        """Show the box of a `ConfirmingForm`, with the question beside it."""
+        """Show the confirmation checkbox of a `ConfirmingForm`, with this error's message beside it."""
         form.fields[CONFIRMED].required = True
         form.fields[CONFIRMED].widget = forms.CheckboxSelectMultiple(choices=[(self.key, "確認した")])
         form.add_error(CONFIRMED, str(self))
 
 
 def effects_of(row: Model, effects: Effects) -> list[str]:
-    """Ask before `row` is saved. Raises ValidationError."""
+    """Return descriptions of the stored rows that saving this master row would affect.
+
+    Call it before saving. Raises ValidationError if the edit is not allowed.
+    """
     stored = type(row)._base_manager.filter(pk=row.pk).first() if row.pk else None
     return effects(stored, row)
 
@@ -47,7 +55,7 @@ def require_confirmed(effects: Sequence[str], key: str) -> None:
 
 
 class ConfirmingForm(forms.ModelForm):
-    """Its box stays hidden until there is something to confirm."""
+    """A ModelForm with a confirmation checkbox that stays hidden until the edit affects stored rows."""
 
     confirmed = forms.CharField(label="登録済みの記録への反映", required=False, widget=forms.HiddenInput)
 
@@ -58,13 +66,19 @@ def changed_fields(stored: Model, row: Model) -> set[str]:
 
 
 def uses_of(row: Model) -> list[str]:
-    """Count the rows that point to `row`. They are not named, since whoever edits a master may not read them."""
+    """Return a label with a count for each model whose rows refer to `row`, such as 「事故3件」.
+
+    The rows are not named, since whoever edits master data may not be allowed to read them.
+    """
     found = dependants({type(row): {row.pk}})
     return [f"{model._meta.verbose_name}{len(keys):,}件" for model, keys in found.items()]
 
 
 def on_referring_rows(stored: Model | None, row: Model) -> list[str]:
-    """The default: the rows that chose an item say what it says now."""
+    """Return the counts of the rows that refer to an edited master row; `[]` if it is new or its meaning is unchanged.
+
+    This is the default `Effects`: rows that chose an item show its current values.
+    """
     if stored and changed_fields(stored, row) - _MEANINGLESS:
         return uses_of(stored)
     return []
@@ -75,7 +89,10 @@ def on_nothing(stored: Model | None, row: Model) -> list[str]:
 
 
 def on_cases(cases: QuerySet, governed_by: Callable[[Any], Q], *, apart_from: Collection[str] = ()) -> Effects:
-    """For a dated setting. `governed_by` selects the cases of one period; the fields `apart_from` change none."""
+    """Return an `Effects` function for a dated setting, which counts the cases that an edit affects.
+
+    `governed_by` selects the cases in a setting's period. Changes to the fields in `apart_from` affect no case.
+    """
 
     def effects(stored: Model | None, row: Model) -> list[str]:
         if stored is None:

@@ -1,4 +1,4 @@
-"""Form fields that a module owns. They are hidden while it is off, not dropped, so that their values are kept."""
+"""Hides the form fields of a feature that is switched off. They are not removed, so that their values are kept."""
 
 import re
 
@@ -8,7 +8,10 @@ from nerima_core.organization.features import is_on, words_off_in
 
 
 def hide_links(form: forms.BaseForm, *names: str) -> None:
-    """For optional fields that name an entry of another register. One with a value stays, so it can be corrected."""
+    """Hide the named optional fields that link to another register, if that register's feature is off.
+
+    A field with a value stays visible, so that it can be corrected.
+    """
     for name in names:
         field = form.fields[name]
         if not (is_on(name) or form.data.get(form.add_prefix(name)) or form.get_initial_for_field(field, name)):
@@ -16,7 +19,10 @@ def hide_links(form: forms.BaseForm, *names: str) -> None:
 
 
 def hide_settings(form: forms.ModelForm) -> None:
-    """The fields owned as `model.field`, and the sentences of other fields' help that name a module that is off."""
+    """Hide the form's fields that belong to a switched-off feature, and drop the help sentences that mention one.
+
+    A feature owns such a field under the name `model.field`.
+    """
     for name, field in form.fields.items():
         if not is_on(f"{form.instance._meta.model_name}.{name}"):
             field.widget = field.hidden_widget()

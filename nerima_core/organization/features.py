@@ -1,9 +1,9 @@
-"""機能: the parts of the application that a municipality can switch off. Each app declares its own in `features.py`.
+"""Features (機能): the parts of the application that a municipality can switch off. Each app has a `features.py`.
 
-A module owns names: actions, and the codes of masters, sheets, record kinds, board columns and reported figures;
-in a master's form, a field as `model.field` and a choice as `field=value`; elsewhere, a linking field's name.
-`rules.may` denies an action that is off, which hides its menu entry, tasks, buttons and search hits. Rows, services
-and the system's own work are not affected, so disposal and the trail go on.
+A feature is a `Module`, and owns names: actions, and the codes of masters, sheets, record kinds, board columns and
+reported figures; in a master's form, a field as `model.field` and a choice as `field=value`; elsewhere, a linking
+field's name. `rules.may` denies an action that is off, which hides its menu entry, tasks, buttons and search hits.
+Rows, services and the system's own work are not affected, so disposal and the audit trail continue.
 """
 
 import re
@@ -19,13 +19,14 @@ from nerima_core.common import municipality
 
 @dataclass(frozen=True)
 class Module:
-    """`owns`: a name that several modules own is off when all of them are.
+    """A feature that a municipality can switch off.
 
-    needs       it is off unless one of these is on
+    owns        names that are off with it; one that several features own is off when all of them are
+    needs       codes of features; this one is off unless at least one of them is on
     duty        what the law still requires when it is off
-    also_hides  names of another module, which need this one too
-    words       by which a text speaks of it, between blanks; they are owned as its names are
-    open_cases  while there are any, it cannot be switched off
+    also_hides  names owned by another feature that are off with this one too
+    words       space-separated terms by which texts refer to it; they count as names that it owns
+    open_cases  returns querysets of open cases; while there are any, it cannot be switched off
     """
 
     code: str
@@ -44,24 +45,27 @@ class Module:
 
 
 _MODULES: dict[str, Module] = {}
-# Names that only the former ordinance knew; off where the municipality began under the Act. Filled in `ready`.
+# Names that exist only under the former ordinance; off if the municipality began under the Act. Filled in `ready`.
 OF_THE_ORDINANCE: set[str] = set()
 
 
 def register(*modules: Module) -> None:
-    """Called by an app's `features.py`."""
+    """Register features that can be switched off. An app's `features.py` calls this."""
     _MODULES.update({module.code: module for module in modules})
 
 
 @cache
 def all_modules() -> Mapping[str, Module]:
-    """By code, each after those that it needs. Loaded on first use, because declarations read the URLconf."""
+    """Return a dict from code to feature, ordered so that each comes after those that it needs.
+
+    They are loaded on first use, because the declarations read the URLconf.
+    """
     autodiscover_modules("features")
     return dict(sorted(_MODULES.items(), key=lambda item: item[1].order))
 
 
 def with_dependants(off: Iterable[str]) -> frozenset[str]:
-    """The codes `off`, and those of the modules that cannot work without them."""
+    """Return the feature codes in `off`, plus those of the features that cannot work without them."""
     found = set(off)
     for module in all_modules().values():
         if module.needs and found.issuperset(module.needs):
@@ -70,13 +74,15 @@ def with_dependants(off: Iterable[str]) -> frozenset[str]:
 
 
 def codes_off() -> frozenset[str]:
-    """The modules that are off; no query on a page."""
+    """Return the codes of the features that are switched off. While a page is served, this takes no extra query."""
     return frozenset(municipality.last_read().modules_off.split())
 
 
 @cache
 def names_off(off: frozenset[str]) -> frozenset[str]:
-    """What only the modules `off` own."""
+    """Return the names that are disabled when the features `off` are: those that only they own, and
+    their `also_hides`.
+    """
     if not off:
         return frozenset()
     owned = {code: module.names for code, module in all_modules().items()}
@@ -86,14 +92,21 @@ def names_off(off: frozenset[str]) -> frozenset[str]:
 
 
 def is_on(*names: str) -> bool:
-    """Whether none of `names` is off. What no module owns is always on."""
+    """Return whether all the named actions, fields or codes are enabled by the municipality's features.
+
+    A name that no feature owns is on, unless it exists only under the former ordinance and the municipality began under
+    the Act.
+    """
     if not OF_THE_ORDINANCE.isdisjoint(names) and municipality.last_read().began_under_act:
         return False
     return not municipality.last_read().modules_off or names_off(codes_off()).isdisjoint(names)
 
 
 def words_off_in(text: object) -> list[str]:
-    """The words of modules that are off in one of the product's own texts. Never for what a user has written."""
+    """Return the terms in the text that refer to features which are switched off.
+
+    Use it only on the product's own texts, never on user input.
+    """
     if not (off := codes_off()):
         return []
     return [word for word in _words().findall(str(text)) if word in names_off(off)]
@@ -101,13 +114,13 @@ def words_off_in(text: object) -> list[str]:
 
 @cache
 def _words() -> re.Pattern[str]:
-    """The longest first: 重大事故 speaks of the 評価, not of 事故."""
+    """Return a regex for all features' terms, longest first, so that 重大事故 (assessments) does not match as 事故."""
     words = {word for module in all_modules().values() for word in module.words.split()}
     return re.compile("|".join(sorted(words, key=len, reverse=True)))
 
 
 def owners(names: Collection[str]) -> list[Module]:
-    """The modules that are off, and own or hide what is off among `names`."""
+    """Return the switched-off features that own or hide any of the `names` that are disabled."""
     off = names_off(codes_off()).intersection(names)
     unused = [module for module in all_modules().values() if module.code in codes_off()]
     return [module for module in unused if off.intersection([*module.names, *module.also_hides])]

@@ -6,6 +6,9 @@ from nerima_core.organization.models import User
 
 
 class SignedInRequest(HttpRequest):
-    """For annotations only: `signin.middleware` lets no anonymous user reach a staff page."""
+    """An HttpRequest with a signed-in user, for type annotations only.
+
+    `signin.middleware` lets no anonymous user reach a staff page.
+    """
 
     user: User

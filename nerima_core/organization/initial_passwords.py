@@ -1,4 +1,4 @@
-"""初期パスワードの一括発行, under the rules for setting one other person's (organization.access_changes)."""
+"""Issues initial passwords in bulk (初期パスワードの一括発行), under the rules of `organization.access_changes`."""
 
 import secrets
 from collections.abc import Mapping, Sequence
@@ -16,11 +16,11 @@ from nerima_core.organization import access_changes, rules
 from nerima_core.organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, SignInMethod, User
 
 SUMMARY = "初期パスワードの発行"
-_CHARACTERS = "abcdefghjkmnpqrstuvwxyz23456789"  # none that is misread on paper
+_CHARACTERS = "abcdefghjkmnpqrstuvwxyz23456789"  # omits characters that are easily misread on paper
 
 
 class NobodyWaits(DomainError):
-    """Everybody can sign in, or will once a request is approved."""
+    """Raised when no user needs an initial password: everybody can sign in, or will once a request is approved."""
 
     default_message = (
         "初期パスワードを発行する利用者がいません。一覧を紛失した場合は、「発行済みの利用者にも再発行する」を選択してください。"
@@ -29,34 +29,41 @@ class NobodyWaits(DomainError):
 
 
 def waiting(*, again: bool = False) -> QuerySet[User]:
-    """Who has never signed in and has no password, nor a request for one; `again`: or one that was only issued."""
+    """Return the active users who need an initial password: never signed in, with no password and no pending request.
+
+    With `again`, users who were issued one but never signed in are included. LDAP and OpenID users are excluded.
+    """
     lacks = Q(password="") | Q(password__startswith=UNUSABLE_PASSWORD_PREFIX)
     requested = AccessChange.objects.filter(kind=AccessChangeKind.PASSWORD, status=AccessChangeStatus.PENDING)
     rows = User.objects.filter(lacks | Q(has_first_password=True) if again else lacks, is_active=True, last_login=None)
-    rows = rows.exclude(sign_in_method__in=[SignInMethod.LDAP, SignInMethod.OPENID])  # theirs would not count
+    # a local password would not be used
+    rows = rows.exclude(sign_in_method__in=[SignInMethod.LDAP, SignInMethod.OPENID])
     return rows.exclude(pk__in=requested.values("user"))
 
 
 def needs_approval(actor: Actor) -> bool:
-    """Whether another administrator can sign in to approve; one who was just imported waits for a password too."""
+    """Return whether issuing passwords needs approval, which it does if another administrator can sign in to give it.
+
+    An administrator who was just imported and still needs a password does not count.
+    """
     others = access_changes.approvers(actor)
     has_directory = settings.OIDC_SERVER or settings.LDAP_SERVER
     return any(has_directory or other.last_login or other.has_usable_password() for other in others)
 
 
 def new_password() -> str:
-    """59 random bits, in three groups."""
+    """Generate a random initial password of 59 bits, in three groups of four characters."""
     return "-".join("".join(secrets.choice(_CHARACTERS) for _ in range(4)) for _ in range(3))
 
 
 @transaction.atomic
 def issue_first_passwords(hashes: Mapping[int, str], *, again: bool, actor: Actor, reason: str) -> list[AccessChange]:
-    """Set the passwords with these hashes, by user, or request them where a second administrator exists.
+    """Set initial passwords from a dict of user id to hash, or request approval if another administrator can sign in.
 
-    Who is no longer `waiting` is left out. Raises NotPermitted, ReasonRequired, NobodyWaits.
+    Users who need no initial password any more are skipped. Raises NotPermitted, ReasonRequired, NobodyWaits.
     """
     rules.require_action(actor, "change_credentials")
-    User.objects.select_for_update().earliest("pk")  # a second run waits, and then finds nobody
+    User.objects.select_for_update().earliest("pk")  # a concurrent run blocks here, and then finds no user left
     users = [user for user in waiting(again=again) if user.pk in hashes and user != actor]
     if not users:
         raise NobodyWaits
@@ -69,9 +76,10 @@ def issue_first_passwords(hashes: Mapping[int, str], *, again: bool, actor: Acto
 
 
 def decide_batch(change: AccessChange, *, approves: bool, actor: User, reason: str = "") -> AccessChange:
-    """Approve or reject all requests that were made with `change`, which the caller has locked and checked.
+    """Approve or reject all pending password requests in the batch of `change`, which the caller has locked and
+    checked.
 
-    Who has signed in meanwhile keeps their password.
+    A user who has signed in meanwhile keeps their password.
     """
     rows = AccessChange.objects.filter(batch=change.batch, status=AccessChangeStatus.PENDING)
     requests = list(rows.select_for_update(of=("self",)).select_related("user", "actor").order_by("pk"))

@@ -1,4 +1,4 @@
-"""The departments of one day with their predecessors, for counting rows that keep the department of their time."""
+"""The departments of one day with their predecessors, for counting rows that still name a former department."""
 
 from collections import defaultdict
 from datetime import date
@@ -8,7 +8,7 @@ from nerima_core.organization.models.walking import reached
 
 
 class Lineage:
-    """Two queries, however many departments there are."""
+    """The departments that exist on a day, with their predecessors and successors, loaded in two queries."""
 
     def __init__(self, day: date) -> None:
         rows = Department.objects.as_of(day).select_related("parent").order_by("parent__name", "name", "pk")
@@ -21,11 +21,14 @@ class Lineage:
                 self._heirs[earlier].append(pk)
 
     def with_predecessors(self, department: int) -> set[int]:
-        """The department and all whose work it has taken over."""
+        """Return the ids of the department and of all those whose work it has taken over."""
         if department not in self._lines:
             self._lines[department] = reached([department], self._ties)
         return self._lines[department]
 
     def heirs(self, department: int) -> list[int]:
-        """Who does its work on the day: itself, its successor, several after a split, or nobody."""
+        """Return the ids of the departments that do this department's work on the lineage's day.
+
+        That is itself, its successor, several after a split, or none.
+        """
         return self._heirs.get(department, [])

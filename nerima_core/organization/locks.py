@@ -1,4 +1,4 @@
-"""How a step begins: its row is locked and the permission is checked against the row's present state."""
+"""Row locks for services: a step locks its row, then checks the permission against the row's current state."""
 
 from collections.abc import Sequence
 
@@ -11,27 +11,30 @@ from nerima_core.organization.models import Department
 
 
 def lock_rows(rows: QuerySet) -> None:
-    """Lock them in the order of their keys. On SQLite the transaction is the lock, so this takes no query."""
+    """Lock the rows in primary key order. On SQLite the transaction is the lock, so this takes no query."""
     if connection.features.has_select_for_update:
-        # Without `no_key`, a transaction that only adds a row that points here would wait too, at its commit.
+        # Without `no_key`, a transaction that only inserts a row referring to these would block too, at its commit.
         list(rows.select_for_update(no_key=True).order_by("pk").values_list("pk"))
 
 
 def lock_organization() -> None:
-    """Let one change of departments or people run at a time, because each is judged by everybody's roles."""
+    """Lock all departments, so that only one change to departments or staff runs at a time.
+
+    Each such change is validated against everybody's roles.
+    """
     lock_rows(Department.objects.all())
 
 
 def lock_parents(row: Model) -> None:
-    """Lock what the row's model names in `parents_to_lock`, so that all writers take their locks in one order."""
+    """Lock the rows that `row.parents_to_lock()` returns, if it exists, so that all writers lock in the same order."""
     if connection.features.has_select_for_update and hasattr(row, "parents_to_lock"):
         lock_rows(row.parents_to_lock())
 
 
 def lock_and_authorize[Row: Model](row: Row, actor: Actor, action: str, related: Sequence[str] = ()) -> Row:
-    """`row` as it is stored now, locked until the transaction ends. Raises NotPermitted.
+    """Reload and lock the row, check that `actor` may do `action` on it, and return it. Raises NotPermitted.
 
-    The `related` rows are read with it, and not locked.
+    The lock lasts until the transaction ends. The `related` rows are loaded with it, but not locked.
     """
     lock_parents(row)
     rows = type(row)._default_manager.select_for_update(of=("self",))

@@ -1,4 +1,4 @@
-"""自治体の事実 from the database, and how an 実施機関 signs."""
+"""Reads the municipality's name and settings from the database, and builds the signature of an organ (実施機関)."""
 
 from datetime import date
 from typing import Any
@@ -11,25 +11,32 @@ from nerima_core.organization.municipality_changes import with_name
 
 
 def read() -> Municipality:
-    """One query; others call `common.municipality.current`."""
+    """Load the municipality's name and settings in one query. Other code should call `common.municipality.current`."""
     ward = Ward.objects.first()
     return ward.facts if ward else Municipality()
 
 
 def note_written(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
-    """The rest of the request that changed the facts already speaks in the new words."""
+    """Update the cached municipality after its row is saved, so that the rest of the request uses the new values."""
     municipality.remember(rows[0].facts)
 
 
 def organ_name(department: Department | None = None) -> str:
-    """「札幌市長」「札幌市教育委員会」: the 実施機関 above `department`; without one, the municipality's head."""
+    """Return the full title of the organ (実施機関) above `department`, such as 札幌市長 or 札幌市教育委員会.
+
+    Without a department, return that of the municipality's head.
+    """
     ours = municipality.current()
     return ours.qualified(_title(department.lineage[-1]) if department else ours.head)
 
 
 @request_cached
 def signature(department: Department | None, day: date) -> str:
-    """「札幌市長　○○ ○○」: as `organ_name`, with the title and name of who heads it on `day`; one query."""
+    """Return the sender line of the department's organ (実施機関): its head's title and name on `day`, as
+    「札幌市長　○○ ○○」.
+
+    None means the municipality's head. If no head is recorded, only the organ's title is returned. Takes one query.
+    """
     ours = municipality.current()
     heads = OrganHead.objects.as_of(day)
     if department:
@@ -44,7 +51,9 @@ def signature(department: Department | None, day: date) -> str:
 
 
 def renewed_signature(text: str, day: date) -> str:
-    """An earlier paper's sender for a paper of `day`: under a former name, the municipality signs as it does now."""
+    """Return an earlier document's sender line, updated for a document of `day` if the municipality has
+    been renamed.
+    """
     ours = municipality.current()
     former = {entry.instance.facts for entry in Ward.history.exclude(name=ours.name)}
     heads = tuple(one.qualified(one.head) for one in former)
@@ -54,5 +63,5 @@ def renewed_signature(text: str, day: date) -> str:
 
 
 def _title(organ: Department) -> str:
-    """Charts call the head's 実施機関 市長部局."""
+    """Return the organ's name without the suffix 部局, since organization charts call the mayor's organ 市長部局."""
     return organ.name.removesuffix("部局")

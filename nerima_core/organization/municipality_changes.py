@@ -1,4 +1,4 @@
-"""What follows when the municipality gets another name, type or office."""
+"""Renames the dependent rows when the municipality's name, type or privacy office changes."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -11,13 +11,17 @@ from nerima_core.common.municipality import Municipality
 from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import Department, DepartmentKind, OrganHead, Ward
 
-# Sent with `renaming` inside the transaction of the change; the apps above rename their own rows.
+# Sent with `renaming` inside the transaction of the change, so that higher-level apps can rename their own rows.
 ward_renamed = Signal()
 
 
 @dataclass(frozen=True)
 class Renaming:
-    """A change of the facts. `renames_office`: it corrects the office's name, which later only 組織改正 changes."""
+    """A change to the municipality's name, type or privacy office.
+
+    `renames_office` is true if it corrects the office's name during set-up; later only a reorganization (組織改正)
+    changes that.
+    """
 
     before: Municipality
     after: Municipality
@@ -27,10 +31,13 @@ class Renaming:
 
 
 def follow(before: Municipality, after: Municipality, *, actor: Actor, reason: str) -> None:
-    """Rename the rows that still bear the words of `before`. What was named otherwise stays."""
+    """Rename the departments and head's titles that still use the municipality's old names, and send `ward_renamed`.
+
+    Rows that were given other names are unchanged.
+    """
     renames_office = before.office != after.office and _was_named_today()
     renaming = Renaming(before, after, renames_office, actor, reason)
-    # `create_admin` calls the head's 実施機関 区長 while the municipality has no name.
+    # `create_admin` names the head's organ (実施機関) 区長 while the municipality has no name.
     for head in dict.fromkeys([before.head, "区長"]):
         for suffix in ("", "部局"):
             _rename(DepartmentKind.ORGAN, head + suffix, after.head + suffix, renaming)
@@ -43,7 +50,7 @@ def follow(before: Municipality, after: Municipality, *, actor: Actor, reason: s
 
 
 def with_name(text: str, former: Iterable[str], name: str) -> str:
-    """`text` with `name` in place of a `former` name at its beginning."""
+    """Return `text` with `name` in place of one of the `former` names, if it begins with one."""
     # The longest, because a corrected name may begin with the wrong one: 札幌, 札幌市.
     begins = max((one for one in (*former, name) if text.startswith(one)), key=len, default="")
     return name + text.removeprefix(begins) if begins else text
@@ -57,7 +64,10 @@ def _was_named_today() -> bool:
 
 
 def _rename(kind: str, old: str, new: str, renaming: Renaming) -> None:
-    """Not where `new` exists, which then is another unit, nor where several are called `old`."""
+    """Rename the current department of this kind from `old` to `new`.
+
+    Does nothing if one called `new` already exists, or if several are called `old`.
+    """
     if old == new:
         return
     found = list(Department.objects.as_of(timezone.localdate()).filter(kind=kind, name__in=[old, new]))
@@ -71,7 +81,11 @@ def _rename(kind: str, old: str, new: str, renaming: Renaming) -> None:
 
 
 def _retitle_heads(renaming: Renaming) -> None:
-    """A 市 must not sign as 札幌市区長. Those who have left office keep their title."""
+    """Update the titles of current and future heads to the municipality's new type, so that a city does not sign as
+    区長.
+
+    Heads who have left office keep their title.
+    """
     old, new = renaming.before.head, renaming.after.head
     in_office = Q(valid_to=None) | Q(valid_to__gt=timezone.localdate())
     for head in OrganHead.objects.filter(in_office, title__startswith=old):

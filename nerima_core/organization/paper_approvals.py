@@ -1,4 +1,4 @@
-"""紙の決裁: which days an approval on paper can have; and that which the only officer names for a head's step."""
+"""Approvals on paper (紙の決裁): validates their dates, and requires one when the only officer acts for a head."""
 
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
@@ -15,7 +15,7 @@ from nerima_core.organization.models import Role, User
 SKIPPED = "担当者が1人のため、別の職員の確認を省略"
 AFTERWARDS = "に事後入力"
 LONG_AGO = timedelta(days=30)
-UNCONFIRMED = "unconfirmed_day"  # the code of the question about a day that is long past
+UNCONFIRMED = "unconfirmed_day"  # the error code that asks the user to confirm a date long past
 
 
 @dataclass(frozen=True)
@@ -31,9 +31,10 @@ class PaperApproval:
 
 
 class PaperApprovalMissing(Exception):
-    """No DomainError, which a form would show: `web.paper_approvals` asks for it and sends the request again.
+    """Raised when a step needs the details of an approval on paper (紙の決裁), or a valid date for it.
 
-    `problem`: the question about the day that was given.
+    It is not a DomainError, which a form would show: `web.paper_approvals` prompts for the details and resends the
+    request. `problem` is the message about the date that was given.
     """
 
     def __init__(self, action: str, problem: str = "") -> None:
@@ -42,16 +43,17 @@ class PaperApprovalMissing(Exception):
 
 
 def entered_on(row: TrackedModel) -> date:
-    """The day of its first entry in the trail; today for a row that has none yet."""
+    """Return the date of the row's first entry in the audit trail, or today if it has none yet."""
     return timezone.localdate(row.history.order_by("history_id").values_list("history_date", flat=True).first())
 
 
 def day_fault(
     day: date, subject: TrackedModel, *, on: date, is_confirmed: bool, first: date = date.min
 ) -> ValidationError | None:
-    """Paper may come before the typing, so only a day before the event `first` is refused.
+    """Return a ValidationError if `day` is implausible as the date of an approval on paper, else None.
 
-    One that is long past, and older than the row, may be a slip of the month or the era: it is asked about.
+    The approval may precede data entry, so only a day before `first` is rejected outright. A day over 30 days before
+    `on` that also predates the row may have a wrong month or era, and needs `is_confirmed`.
     """
     if day < first:
         return ValidationError(f"決裁日は、決裁の対象が生じた日（{format_date(first)}）以後の日にしてください。")
@@ -64,12 +66,15 @@ def day_fault(
 
 
 def works_alone(user: User) -> bool:
-    """Whether `user` is the only officer, who has nobody to hand work to."""
+    """Return whether `user` is the privacy office's only officer, who has nobody to hand work to."""
     return Role.OFFICE in user.roles_today and municipality.last_read().has_one_officer
 
 
 def require_approval(on_paper: PaperApproval | None, action: str, subject: TrackedModel) -> PaperApproval:
-    """Return the approval as it is recorded today. Raises PaperApprovalMissing, also for a day that is in doubt."""
+    """Validate an approval on paper, and return it with today as its entry date.
+
+    Raises PaperApprovalMissing if it is None, or if its date is long past and unconfirmed.
+    """
     if on_paper is None:
         raise PaperApprovalMissing(action)
     today = timezone.localdate()
@@ -81,7 +86,10 @@ def require_approval(on_paper: PaperApproval | None, action: str, subject: Track
 def required_of(
     actor: Actor, action: str, subject: TrackedModel, on_paper: PaperApproval | None
 ) -> PaperApproval | None:
-    """For a service that approves, after `rules.require`; None for a real head. Raises PaperApprovalMissing."""
+    """Return the validated approval on paper that the only officer needs to act for a head; None for any other actor.
+
+    An approving service calls it after `rules.require`. Raises PaperApprovalMissing.
+    """
     if not isinstance(actor, User):
         return None
     if not all(charge.is_proxy for charge in actor.charges_used.get(action) or actor.assignments_for(action)):
@@ -90,5 +98,8 @@ def required_of(
 
 
 def note_of(actor: Actor, action: str, subject: TrackedModel, on_paper: PaperApproval | None) -> str:
-    """Return `required_of` as the reason in the trail."""
+    """Return the text of the required approval on paper, as the audit trail's reason; "" if the actor needs none.
+
+    Raises PaperApprovalMissing.
+    """
     return str(required_of(actor, action, subject, on_paper) or "")

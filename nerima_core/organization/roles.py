@@ -1,4 +1,6 @@
-"""The roles, apart from the models: the permission table names them, and `User` reads the table."""
+"""The user roles. They are separate from the models because the permission table names them, and `User` reads that
+table.
+"""
 
 from django.db import models
 
@@ -6,7 +8,7 @@ from nerima_core.common.municipality import localize_lazy
 
 
 class Role(models.TextChoices):
-    """役割: the columns of the permission table."""
+    """A user's role (役割). The permission table grants each action to roles."""
 
     CLERK = "clerk", "所管課 担当"
     HEAD = "head", "所管課 課長"
@@ -18,11 +20,11 @@ class Role(models.TextChoices):
     SYSTEM = "system", "システム"
 
 
-# Those that a person can hold, under the municipality's own names for its offices.
+# The roles that a person can have, labelled with the municipality's own names for its offices.
 STAFF_ROLE_CHOICES = [(role.value, localize_lazy(role.label)) for role in Role if role != Role.SYSTEM]
 
 
 class Post(models.TextChoices):
-    """What nobody is assigned, and follows from the assignments of others (`User.assignments_today`)."""
+    """A position that is never assigned directly, but derived from others' assignments (`User.assignments_today`)."""
 
-    OFFICE_HEAD = "office_head", "情報公開課長"  # who heads a department in which somebody has Role.OFFICE
+    OFFICE_HEAD = "office_head", "情報公開課長"  # the head of a department in which somebody has Role.OFFICE

@@ -10,7 +10,10 @@ _COLLECTIONS = (set, frozenset, list, tuple)
 
 
 def holds(condition: Q, row: Model) -> bool | None:
-    """Return None where the answer depends on a subquery, or on something that was not loaded."""
+    """Return whether the row satisfies the Q condition, evaluated in memory.
+
+    Returns None if that cannot be decided without a query, as for a subquery or a relation that was not loaded.
+    """
     answers = set(_answers(condition, row))
     deciding = condition.connector == Q.OR
     if not answers or condition.connector == Q.XOR:

@@ -1,4 +1,4 @@
-"""One row's history in the admin, where an administrator reads entries whose filings they may not open."""
+"""Filters a row's history for the admin, where an administrator can read entries but not necessarily their filings."""
 
 from dataclasses import replace
 
@@ -9,7 +9,8 @@ from nerima_core.history.versions import VersionModel
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 
-# Their reason is the wording of a result, or speaks of one. Undoing a 継続審議 also unschedules, with the same reason.
+# These actions' reasons quote or mention a council result. Undoing a deferral (継続審議) also unschedules, with the
+# same reason.
 COUNCIL_STEPS = [
     "record_outcome",
     "reject_proposal",
@@ -21,7 +22,11 @@ COUNCIL_STEPS = [
 
 
 def readable_entries(user: User, row: Model) -> list[changes.HistoryEntry]:
-    """Return the row's history. For those who do not read all filings, that of an entry begins at its acceptance."""
+    """Return the row's history entries that `user` may read.
+
+    For a user who may not read all filings, a register version's history begins at its acceptance, and omits the
+    reasons of council steps.
+    """
     entries = changes.entries([row])
     version = row if isinstance(row, VersionModel) else getattr(row, "version", None)
     if not isinstance(version, VersionModel) or rules.may_on_all(user, "read_cell_comments"):

@@ -1,7 +1,9 @@
-"""What the applications above may react to."""
+"""Signals about organizational changes, for higher-level apps to receive."""
 
 from django.dispatch import Signal
 
-# After a transfer or a reorganization is entered or undone: write, entered_at, and for a transfer `activity`.
+# Sent after a transfer or a reorganization is entered or undone, with `write`, `entered_at` and, for a transfer,
+# `activity`.
 work_moved = Signal()
-cancellation_shown = Signal()  # change, user; a receiver returns a sentence for the page, or ""
+# sent with `change` and `user`; a receiver returns a note for the cancellation page, or ""
+cancellation_shown = Signal()

@@ -1,4 +1,4 @@
-"""Striking out (取消し) what was registered by mistake: the row is deleted, and the trail keeps it."""
+"""Deletes a row that was registered by mistake, known as a strike-out (取消し). The audit trail keeps the row."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
@@ -17,15 +17,18 @@ _NAMED = 3
 
 @dataclass(frozen=True)
 class StrikeOut:
-    """The declaration of one kind. A relation that it does not name refuses the strike-out.
+    """Declares how rows of one model are deleted when they were registered by mistake (取消し).
 
-    action    the rule, the route and the name in the trail
-    way_out   what to do about a dependant; `ways_out` says it for models that can be cleared away
-    parts     the rows that go with it
-    detached  the rows that stay, and lose their reference to it
-    owners    references to a row that goes too, once nothing else refers to it
-    loose     its parts that name it without a foreign key
-    refusal   why this row cannot be struck out at all; empty if it can
+    A reference from any relation that is not declared here blocks the deletion.
+
+    action    the name of the permission rule, the URL and the audit trail action
+    way_out   advice shown when other rows depend on the row
+    ways_out  advice per dependent model, shown instead when every dependent model has an entry
+    parts     relations whose rows are deleted with the row
+    detached  relations whose rows stay, with their reference set to null
+    owners    references whose target is also deleted once nothing else refers to it
+    loose     returns the parts that refer to the row without a foreign key
+    refusal   returns why the row cannot be deleted at all, or "" if it can
     """
 
     action: str
@@ -40,12 +43,12 @@ class StrikeOut:
     refusal: Callable[[int], str] = lambda pk: ""
 
     def own_rows(self, row: Model) -> Rows:
-        """`row` and its parts."""
+        """Return the primary keys, grouped by model, of `row` and of the parts that are deleted with it."""
         return with_parts([row, *self.loose(row.pk)], self.parts)
 
 
 def refusal_of(row: Model, kind: StrikeOut, actor: Actor) -> str:
-    """What depends on `row`, and the way out; empty if it can be struck out. Writes nothing."""
+    """Return a message saying why `row` cannot be deleted and what to do about it, or "" if it can. Writes nothing."""
     if refusal := kind.refusal(row.pk):
         return refusal
     own = kind.own_rows(row)
@@ -55,7 +58,7 @@ def refusal_of(row: Model, kind: StrikeOut, actor: Actor) -> str:
     if not (found := {model: keys for model, keys in found.items() if keys}):
         return ""
     named = "、".join(_in_words(model, keys, actor) for model, keys in found.items())
-    # It is no use to clear some dependants away while others must stay.
+    # Advising the user to remove some dependent rows is useless if others cannot be removed.
     can_clear = found.keys() <= kind.ways_out.keys()
     ways = dict.fromkeys(kind.ways_out[model] for model in found) if can_clear else [kind.way_out]
     return f"「{row}」は、{named}で使用されているため、取り消せません。{''.join(ways)}"
@@ -63,7 +66,10 @@ def refusal_of(row: Model, kind: StrikeOut, actor: Actor) -> str:
 
 @transaction.atomic
 def strike_out(row: Model, *, kind: StrikeOut, reason: str, actor: Actor) -> None:
-    """Delete `row` with its parts. Raises NotPermitted, ReasonRequired, DomainError."""
+    """Delete a row that was registered by mistake, together with its parts, and record that in the audit trail.
+
+    Raises NotPermitted, ReasonRequired, DomainError.
+    """
     locked = kind.model._base_manager.select_for_update(of=("self",)).filter(pk=row.pk).first()
     if locked is None:
         raise DomainError("既に取り消されています。")
@@ -81,13 +87,15 @@ def strike_out(row: Model, *, kind: StrikeOut, reason: str, actor: Actor) -> Non
         for key in set(rows.values_list(relation.name, flat=True)) - {None}:
             if not dependants(own, among={relation.target: {key}}):
                 own.setdefault(relation.target, set()).add(key)
-    # All are read before the first is deleted; the database checks foreign keys at the commit.
+    # Load all rows before deleting any. The database checks foreign keys only at the commit.
     for doomed in [list(model._base_manager.filter(pk__in=keys)) for model, keys in own.items()]:
         delete_all_as(doomed, actor, action=kind.action, reason=reason)
 
 
 def _in_words(model: type[Model], keys: set[int], actor: Actor) -> str:
-    """All are counted, but only those that `actor` may see are named."""
+    """Describe the dependent rows of one model for an error message: their count, and a few names that
+    `actor` may see.
+    """
     view, names = f"view_{model._meta.model_name}", ""
     if view in rules.RULES:
         seen = list(rules.permitted(model._default_manager.filter(pk__in=keys), actor, view)[:_NAMED])

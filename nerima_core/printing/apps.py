@@ -2,7 +2,7 @@ from django.apps import AppConfig
 
 
 class PrintingConfig(AppConfig):
-    """様式の印刷: sheet definitions, dated layouts, HTML to PDF."""
+    """The printing app (様式の印刷): sheet definitions, dated layouts and HTML-to-PDF rendering."""
 
     name = "nerima_core.printing"
     verbose_name = "様式の印刷"

@@ -1,8 +1,8 @@
-"""合本: many sheets as one PDF with a table of contents, page numbers and bookmarks.
+"""Binds many sheets into one PDF volume (合本) with a table of contents, page numbers and bookmarks.
 
-Sheets are laid out in chunks, one document each: one huge document takes five times the memory, single ones a set of
-fonts each. Which page a sheet begins on is read off the laid-out pages, so a sheet of two pages counts as two. Numbers
-are stamped on the whole: so no chunk waits for those before it, and one that was printed before need not be again.
+Sheets are rendered in chunks of one document each. One huge document would take five times the memory, and one document
+per sheet would embed the fonts each time. A sheet's first page is read from the rendered pages, so sheets may have
+several pages. Page numbers are stamped at the end, so chunks can be rendered in parallel and cached.
 """
 
 import logging
@@ -24,8 +24,8 @@ if TYPE_CHECKING:
 logger = logging.getLogger("printing.batch")
 
 CHUNK = 25
-AHEAD = 2 * PROCESSES  # chunks: enough that no process waits, and no more than that in memory
-# What a line of the contents is linked with until the pages it leads to are there.
+AHEAD = 2 * PROCESSES  # chunks queued ahead: enough to keep every process busy while limiting memory
+# The URL scheme of placeholder links in the table of contents, replaced once the target pages exist.
 LINK = "sheet:"
 CONTENTS_NUMBERED = """
 @page { @bottom-center { content: "目次 - " counter(page); font: 9pt "BIZ UDMincho", "Noto Serif CJK JP", serif } }
@@ -34,7 +34,10 @@ CONTENTS_NUMBERED = """
 
 @dataclass(frozen=True)
 class VolumeEntry:
-    """One sheet of the volume: number (may be empty) and name as contents and bookmark say them, place, HTML."""
+    """One sheet of a PDF volume: its HTML `fragment` and the texts of its line in the table of contents.
+
+    `number` (which may be empty) and `name` also form the bookmark.
+    """
 
     number: str
     name: str
@@ -44,13 +47,13 @@ class VolumeEntry:
 
     @property
     def bookmark(self) -> str:
-        """「0119-01　収納に関する業務」, on one line."""
+        """The sheet's PDF bookmark title on one line, such as 「0119-01　収納に関する業務」."""
         return " ".join(f"{self.number}　{self.name}".split())
 
 
 @dataclass(frozen=True)
 class Listed:
-    """One line of the contents."""
+    """One line of a volume's table of contents: a sheet and its first page."""
 
     entry: VolumeEntry
     page: int
@@ -58,7 +61,10 @@ class Listed:
 
 @dataclass(frozen=True)
 class Heading:
-    """What stands above the contents; `Volume` explains the fields."""
+    """The header of a volume's table of contents.
+
+    `headings` label the number column (omitted if empty) and the name column. `remarks` are lines under the title.
+    """
 
     title: str
     headings: tuple[str, str]
@@ -66,10 +72,10 @@ class Heading:
 
 
 class Volume:
-    """合本 in the making: add chunks of sheets, then finish.
+    """A builder for a PDF volume (合本) of many sheets. Add chunks of sheets, then call `finish`.
 
-    `headings` are what contents call number (empty: no such column) and name. `remarks` are the
-    lines under the title: how many, under which condition, printed when.
+    `headings` label the number column (omitted if empty) and the name column of the table of contents. `remarks` are
+    lines under the title, such as the count, the filter and the print date.
     """
 
     def __init__(self, title: str, *, headings: tuple[str, str], remarks: Sequence[str] = ()) -> None:
@@ -79,14 +85,17 @@ class Volume:
         self._pages = 0
 
     def add(self, entries: Sequence[VolumeEntry]) -> None:
-        """Lay out one chunk of sheets, each from a new page. Their fragments must have passed `output.checked`."""
+        """Render one chunk of sheets, each starting on a new page, and append it to the volume.
+
+        The fragments must have passed `output.checked`.
+        """
         if entries:
             self._append(entries, pdf.printed(self._document(entries)))
 
     def add_each(self, chunks: Iterable[Sequence[VolumeEntry]], press: Press) -> Iterator[list[VolumeEntry]]:
-        """Have many chunks laid out by the processes of `press`, a few ahead of the one that is added.
+        """Render the chunks in parallel in the process pool `press`, and append them to the volume in order.
 
-        After each chunk, in the order given: those of its sheets that could not be laid out, most often none.
+        After each chunk, yield its sheets that failed to render, which is usually an empty list.
         """
         ahead: deque[tuple[Sequence[VolumeEntry], Order | None]] = deque()
         for entries in chunks:
@@ -107,7 +116,7 @@ class Volume:
             if (pages := _result(press.order(self._document([entry])))) is None:
                 lost.append(entry)
             else:
-                self._append([entry], pages)  # and not together with others: they may fail as a whole alone
+                self._append([entry], pages)  # appended singly, because the sheets may fail only in combination
         return lost
 
     def _document(self, entries: Sequence[VolumeEntry]) -> str:
@@ -127,7 +136,10 @@ class Volume:
         self._chunks.append(chunk)
 
     def finish(self) -> bytes:
-        """The PDF: contents, sheets, outline, page labels. Equal sheets give equal bytes. ValueError when empty."""
+        """Return the volume as a PDF with table of contents, bookmarks and page labels.
+
+        The same sheets give the same bytes. Raises ValueError if there are no sheets.
+        """
         import pikepdf
 
         from nerima_core.printing.stamps import stamp
@@ -150,7 +162,10 @@ class Volume:
         return pdf.written(lay_out_contents(Heading(self.title, self.headings, self.remarks), self.listed))
 
     def _describe(self, joined: pikepdf.Pdf, front: int) -> None:
-        """Outline and page labels: what joining leaves out."""
+        """Add the bookmarks and page labels, which merging does not preserve.
+
+        `front` is the number of contents pages.
+        """
         import pikepdf
 
         with joined.open_outline() as outline:
@@ -163,7 +178,7 @@ class Volume:
 def lay_out_contents(
     heading: Heading, lines: Sequence[Listed], *, first_line: int = 0, first_page: int = 1
 ) -> Document:
-    """Lay out the contents, or the part of them that begins with `first_line`."""
+    """Lay out a volume's table of contents, or the part of it that begins with `first_line`."""
     linked = [(f"{LINK}{index}", line) for index, line in enumerate(lines, first_line)]
     context = vars(heading) | {"lines": linked, "is_continued": first_line > 0}
     fragment = glyphs.substitute(render_to_string("printing/_contents.html", context))
@@ -173,7 +188,7 @@ def lay_out_contents(
 
 
 def page_labels(front: int) -> pikepdf.Dictionary:
-    """Return what a viewer calls the pages of a volume whose contents take `front` pages."""
+    """Return the PDF page labels for a volume whose table of contents takes the first `front` pages."""
     import pikepdf
 
     labels = [0, pikepdf.Dictionary(S=pikepdf.Name.D, P="目次-"), front, pikepdf.Dictionary(S=pikepdf.Name.D)]
@@ -181,18 +196,18 @@ def page_labels(front: int) -> pikepdf.Dictionary:
 
 
 def _result(order: Order) -> bytes | None:
-    """What became of an order; None, and the log says why, where nothing did."""
+    """Wait for a render job and return its PDF, or log the error and return None. An OSError is re-raised."""
     try:
         return order.result()
     except OSError:
-        raise  # the machine's fault, and not the sheet's
+        raise  # a problem of the machine, not of the sheet
     except Exception:
         logger.exception("a document could not be laid out")
         return None
 
 
 def contents_links(pages: Iterable[pikepdf.Page], listed: Sequence[Listed]) -> Iterator[tuple[pikepdf.Object, Listed]]:
-    """Yield each link of the contents with its line. The caller gives it its destination."""
+    """Yield each placeholder link in the table of contents with its line. The caller sets the link's destination."""
     import pikepdf
 
     for page in pages:

@@ -1,4 +1,7 @@
-"""The registry of printable sheets. It imports no model, so `SheetLayout.clean` can check a wording against it."""
+"""The registry of printable sheets (様式).
+
+It imports no model, so that `SheetLayout.clean` can validate a layout against it.
+"""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -17,9 +20,10 @@ Context = Callable[[Values, Layout, Values | None], dict[str, Any]]
 
 @dataclass(frozen=True)
 class Issued:
-    """When a paper has gone out: while the row of the tracked `model` whose key is `key(row)` is in `state`.
+    """Declares when a document counts as issued: while the row of the tracked `model` with pk `key(row)` matches
+    `state`.
 
-    `again`: the action by which it goes out anew in that state.
+    `again` is the action that reissues the document while it stays in that state.
     """
 
     model: Any
@@ -30,23 +34,28 @@ class Issued:
 
 @dataclass(frozen=True)
 class Sheet:
-    """様式: one kind of printed form.
+    """The definition of one kind of printed form (様式): its template and the callables that supply its data.
 
-    `queryset()` gives the rows that can be printed (versions where there are versions), `values(row)` their texts as
-    printed, `context` turns values and a layout into the template's context (pure, half-filled values allowed),
-    `form_date(row)` is the day that chooses the layout (None: not submitted yet), `label(row)` names a row in a list.
-    A sheet whose rows follow different layouts gives the code of each by `layout_code(row)`; they begin with `family`.
-    `pictures(row)` are those that its fragment shows, by their digests (printing.fetcher).
-    `complete(rows, today)` reads, before `values`, what the sheets of all rows print from other tables on their day.
-    `bound(row, today, allow_missing)` gives the PDF of a row that is more than one fragment: a packet of many papers.
-    `issued` says from when on a row keeps its wording, whatever becomes of the layout (printing.as_issued).
-    `standing(row, day)` is the mark on its PDF, such as that the row is not in force on that day (printing.standing).
+    - `queryset()` returns the printable rows, which are versions if the model has versions.
+    - `values(row)` returns a row's texts as printed, and `label(row)` names the row in a list.
+    - `context` turns values and a layout into the template context. It is pure and accepts incomplete values.
+    - `form_date(row)` is the date that selects the layout, or None if the row is not submitted yet.
+    - `layout_code(row)` selects the layout if rows use different ones. Those codes begin with `family`.
+    - `pictures(row)` returns the images in the row's HTML, by digest (`printing.fetcher`).
+    - `complete(rows, today)` runs before `values` and loads what the rows print from other tables, as of their dates.
+    - `bound(row, today, allow_missing)` returns the PDF of a row made of several documents, such as a packet.
+    - `issued` says from when a row keeps its wording despite later layout changes (`printing.issued_layouts`).
+    - `standing(row, day)` returns the status mark on the PDF, such as "not in force" (`printing.status_mark`).
 
-    For the page on which the office edits a layout: `sample(layout)` gives the values of its preview, `part_labels` the
-    Japanese names of the wording's keys, and `placeholders(layout)` names with their meanings that all its texts may
-    use; without it a text may use those that the defaults have in the same part. `essentials` are the
-    placeholders and words that the law asks for: an edit must not drop them. `part_fault(layout, path, text)` says why
-    a text's placeholders do not suit its part. `part_text(path, text)` gives a typed text as it is stored.
+    For the page on which the office edits a layout:
+
+    - `sample(layout)` returns the values for the preview.
+    - `part_labels` gives the Japanese names of the wording's keys.
+    - `placeholders(layout)` returns the placeholders that any text may use, with their meanings. Without it, a text may
+      use those that the default layouts have in the same part.
+    - `essentials` are the placeholders and phrases that the law requires, which an edit must not remove.
+    - `part_fault(layout, path, text)` returns why a text's placeholders do not suit its part.
+    - `part_text(path, text)` converts an entered text to its stored form.
     """
 
     code: str
@@ -76,12 +85,12 @@ _SHEETS: dict[str, Sheet] = {}
 
 
 def register(sheet: Sheet) -> None:
-    """Make `sheet` known under its code; a second one of the same code replaces it."""
+    """Register `sheet` under its code, replacing any sheet with the same code."""
     _SHEETS[sheet.code] = sheet
 
 
 def get(code: str) -> Sheet:
-    """The sheet of this code; UnknownSheet when there is none."""
+    """Return the sheet registered under `code`. Raises UnknownSheet if there is none."""
     try:
         return _SHEETS[code]
     except KeyError:
@@ -89,18 +98,18 @@ def get(code: str) -> Sheet:
 
 
 def for_layout(code: str) -> Sheet:
-    """The sheet that a layout of this code belongs to: of the same code, or of its family; UnknownSheet for none."""
+    """Return the sheet that a layout code belongs to, by family prefix or exact code. Raises UnknownSheet."""
     family = next((sheet for sheet in _SHEETS.values() if sheet.family and code.startswith(sheet.family)), None)
     return family or get(code)
 
 
 def all_sheets() -> list[Sheet]:
-    """All sheets, in the order of their registration."""
+    """Return all registered sheets in order of registration."""
     return list(_SHEETS.values())
 
 
 def problem_with(layout: Mapping[str, Any]) -> str:
-    """What a sheet would miss in this layout's wording, in Japanese; empty when an empty form can be filled with it."""
+    """Return a Japanese error message if the layout cannot be used to fill in an empty form, otherwise ""."""
     try:
         sheet = for_layout(layout["code"])
     except UnknownSheet as error:

@@ -1,6 +1,6 @@
-"""What the boxes of a sheet hold: pure functions from a plain mapping and a layout's wording to rows of a template.
+"""Pure functions and classes that turn a form's values and a layout's wording into the rows of a printed sheet.
 
-Nothing here reads the database: a half-filled form prints as well as a decided one, with blanks where nothing stands.
+Nothing here reads the database, so a half-filled form prints too, with blanks for missing values.
 """
 
 import re
@@ -17,8 +17,8 @@ from nerima_core.common import business_number
 from nerima_core.printing import text_diff
 
 LABEL_EM = 11  # width of the label column's text, in characters
-VALUE_EM = 31  # characters of one line of the value column
-SHORT = 12  # what is written in a bracket and stays on one line with the words around it
+VALUE_EM = 31  # width of the value column, in characters
+SHORT = 12  # the most characters in an option's brackets that stay on the same line as its label
 LONG_LINES = 24  # a row longer than this may break over pages and repeats its label there
 
 Values = Mapping[str, Any]
@@ -33,14 +33,17 @@ _PLACEHOLDER = re.compile(r"\{(\w+)\}")
 
 
 class LabelLine(NamedTuple):
-    """One line of a label and the class that spreads it over the label column."""
+    """One line of a row label, with the CSS class that spreads it across the label column."""
 
     text: str
     spacing: str
 
 
 class Option(NamedTuple):
-    """A box to tick and the words beside it; `open`: what is written in its bracket may need another line."""
+    """A checkbox on a printed sheet, with its label.
+
+    `open` means that the text in its brackets may need another line.
+    """
 
     code: str
     ticked: bool
@@ -50,7 +53,7 @@ class Option(NamedTuple):
 
 
 class Block(NamedTuple):
-    """A heading inside a box and the text under it."""
+    """A subheading inside a cell of a printed sheet, with the text under it."""
 
     field: str
     heading: str
@@ -59,7 +62,7 @@ class Block(NamedTuple):
 
 @dataclass(frozen=True)
 class PrintedRow:
-    """One row of the form. `content` depends on `kind`: lines (SafeString each), digits, options or blocks."""
+    """One row of a printed form. By `kind`, `content` has lines (SafeString), digits, options or blocks."""
 
     field: str
     label: list[LabelLine]
@@ -71,17 +74,17 @@ class PrintedRow:
 
 
 def label_lines(label: str) -> list[LabelLine]:
-    """A label cut at its line breaks, each line with its spacing class .w2 … .w11; w0 does not fit."""
+    """Split a label into lines, each with its letter-spacing CSS class: w2 to w11 by length, otherwise w0."""
     return [
         LabelLine(line, f"w{len(line)}" if 1 < len(line) <= LABEL_EM else "w0") for line in label.splitlines() if line
     ]
 
 
 def spread_blanks(text: str) -> str:
-    """A date template with the gaps of the paper form, to be filled by hand: 「年 月 日」 → 「　　　　年　　月　　日」.
+    """Insert gaps for handwriting into a blank date: 「年 月 日」 → 「　　　　年　　月　　日」.
 
-    Only units without a figure get a gap; what is written stays as typed (「令和3年 4月 1日」), and so does a text
-    that is no date (「生年月日」).
+    Only units without a number get a gap. A complete date (「令和3年 4月 1日」) or a text that is not a date
+    (「生年月日」) is returned unchanged.
     """
     if not _DATE_TEMPLATE.fullmatch(text):
         return text
@@ -89,7 +92,11 @@ def spread_blanks(text: str) -> str:
 
 
 def number_boxes(number: str) -> list[str] | None:
-    """The seven boxes of a 業務登録番号 (the fifth is empty); empty boxes for none, None for what is not a number."""
+    """Return the contents of the seven printed boxes of an activity number (業務登録番号); the fifth is always empty.
+
+    A blank number gives seven empty boxes. Return None if the number is invalid or the municipality uses another
+    format.
+    """
     try:
         return business_number.boxes(number)
     except business_number.BusinessNumberError:
@@ -97,23 +104,23 @@ def number_boxes(number: str) -> list[str] | None:
 
 
 def line_count(text: str) -> int:
-    """How many lines `text` takes in the value column, estimated by character width."""
+    """Estimate from character widths how many lines `text` takes in the value column."""
     wide = {"W", "F", "A"}
     widths = (sum(2 if unicodedata.east_asian_width(c) in wide else 1 for c in line) for line in text.split("\n"))
     return sum(max(1, ceil(width / 2 / VALUE_EM)) for width in widths)
 
 
 class Filler:
-    """Fills one layout with one form's values, and marks what differs from `baseline` when there is one."""
+    """Builds the rows of a printed sheet from a layout and a form's values, marking differences from any `baseline`."""
 
     def __init__(self, values: Values, layout: Mapping[str, Any], baseline: Values | None = None) -> None:
         self.values, self.layout, self.baseline = values, layout, baseline
         self.wording: Mapping[str, Any] = layout["wording"]
 
     def heading(self) -> dict[str, str]:
-        """What stands around the table: the form's label and title, with 「（案）」 where the layout asks for it.
+        """Return the template context for the sheet's heading: layout code, form label, title and change note.
 
-        And the line that names the baseline, where one is given that says its name (`change_note`).
+        The title ends in 「（案）」 (draft) if the layout says so. `change_note` is the line that names the baseline.
         """
         title = self.layout["title"] + ("（案）" if self.layout["draft_mark"] else "")
         note = (self.baseline or {}).get("change_note", "")
@@ -125,13 +132,16 @@ class Filler:
         }
 
     def text(self, key: str) -> SafeString:
-        """The value of `key`, or its blank from the layout, escaped and with changes marked."""
+        """Return the value of `key`, or the layout's blank text for it, as escaped HTML with changes marked."""
         return text_diff.html(text_diff.runs(self._plain(self.values, key), self._old(key)))
 
     def fill(self, phrase: str, *, box: str = "") -> SafeString:
-        """Such as 「諮問第{consultation_number}号」: each place filled, and linked to its field unless the box is."""
+        """Return `phrase`, such as 「諮問第{consultation_number}号」, as HTML with its placeholders filled in.
+
+        Each value is wrapped in a `data-field` span, except that of `box`, whose whole cell is already linked.
+        """
         parts = _PLACEHOLDER.split(phrase)
-        # split() alternates: fixed words, name of a place, fixed words, …
+        # split() alternates between literal text and placeholder names.
         filled = (
             (self.text(part) if part == box else self._place(part)) if at % 2 else escape(part)
             for at, part in enumerate(parts)
@@ -139,43 +149,47 @@ class Filler:
         return mark_safe("".join(filled))  # noqa: S308  (escaped part by part)
 
     def changed(self, *keys: str) -> bool:
-        """Whether any of `keys` differs from the baseline."""
+        """Return whether the value of any of `keys` differs from the baseline; False without a baseline."""
         return self.baseline is not None and any(
             _as_compared(self.values.get(key)) != _as_compared(self.baseline.get(key)) for key in keys
         )
 
     def text_row(self, key: str) -> PrintedRow:
-        """A row that holds one text."""
+        """Return a printed row that shows the value of `key` as text."""
         long = line_count(self._plain(self.values, key)) > LONG_LINES
         return PrintedRow(key, self._label(key), "lines", [self.text(key)], long, self.changed(key))
 
     def optional_row(self, key: str) -> PrintedRow | None:
-        """A row of text that is printed only while it has a value, or has just lost it."""
+        """Return a text row for `key`, or None if its value is empty and unchanged from the baseline."""
         return self.text_row(key) if self.values.get(key) or self.changed(key) else None
 
     def phrase_row(self, key: str, phrases: Sequence[str], keys: Sequence[str]) -> PrintedRow:
-        """A row of fixed phrases, one per line, in which `keys` are filled."""
+        """Return a printed row with one line for each of the layout's named `phrases`, whose
+        placeholders are `keys`.
+        """
         long = sum(line_count(self._plain(self.values, each)) for each in keys) > LONG_LINES
         lines = [self.fill(self.wording["phrases"][name], box=key) for name in phrases]
         return PrintedRow(key, self._label(key), "lines", lines, long, self.changed(*keys))
 
     def number_row(self, key: str) -> PrintedRow:
-        """A 業務登録番号, one digit per box; what is not a number is printed as it stands."""
+        """Return a printed row with an activity number (業務登録番号), one digit per box, or a text row if it is
+        invalid.
+        """
         boxes = number_boxes(self._plain(self.values, key))
         if boxes is None:
             return self.text_row(key)
         return PrintedRow(key, self._label(key), "boxes", boxes, changed=self.changed(key))
 
     def block_row(self, key: str, keys: Sequence[str]) -> PrintedRow:
-        """A row with several headed texts."""
+        """Return a printed row that shows the value of each of `keys` under its own subheading."""
         blocks = [Block(each, self.wording["headings"][each], self.text(each)) for each in keys]
         lines = sum(line_count(self._plain(self.values, each)) + 2 for each in keys)
         return PrintedRow(key, self._label(key), "blocks", blocks, lines > LONG_LINES, self.changed(*keys))
 
     def option_row(self, key: str, places: Sequence[str] = (), *, inline: bool = False) -> PrintedRow:
-        """A row of boxes to tick; `places` are the fields written inside the options' brackets.
+        """Return a printed row of checkboxes. `places` are the fields printed inside the options' brackets.
 
-        A text in place of the codes is printed as it stands, without any box.
+        If the value is a string instead of a collection of codes, return a plain text row.
         """
         if isinstance(self.values.get(key), str):
             return self.text_row(key)
@@ -210,7 +224,7 @@ class Filler:
 
 
 def _as_compared(value: Any) -> Any:
-    """Order of ticked boxes and absence versus emptiness are no change."""
+    """Normalize a value for comparison, ignoring the order of checked options and treating None as ""."""
     if isinstance(value, str) or value is None:
         return value or ""
     return sorted(value) if isinstance(value, Collection) else str(value)

@@ -1,4 +1,4 @@
-"""起動時の検査: what a machine must have to print."""
+"""Django system checks for the libraries and fonts that printing needs."""
 
 import ctypes
 from typing import Any
@@ -23,7 +23,7 @@ FONT_PACKAGES = (
 
 @register(TAG)
 def layout_libraries_are_there(app_configs: Any, **kwargs: Any) -> list[CheckMessage]:
-    """Without them the import of WeasyPrint ends in a traceback."""
+    """Report missing Pango libraries, without which importing WeasyPrint fails."""
     return [
         MissingPackage(f"様式の印刷に必要な {package} が入っていません。", [package], id="printing.E010")
         for library, package in LAYOUT_LIBRARIES.items()
@@ -33,7 +33,10 @@ def layout_libraries_are_there(app_configs: Any, **kwargs: Any) -> list[CheckMes
 
 @register(TAG)
 def subsetting_library_is_there(app_configs: Any, **kwargs: Any) -> list[CheckMessage]:
-    """Without libharfbuzz-subset a form takes up to 57 times as long, and only a log line would tell."""
+    """Report a missing libharfbuzz-subset.
+
+    Without it a form takes up to 57 times as long, with only a log line as a hint.
+    """
     if _can_load(SUBSETTING_LIBRARY):
         return []
     message = "様式の印刷に必要な libharfbuzz-subset0 が入っていません。"
@@ -42,7 +45,7 @@ def subsetting_library_is_there(app_configs: Any, **kwargs: Any) -> list[CheckMe
 
 @register(TAG)
 def fonts_are_there(app_configs: Any, **kwargs: Any) -> list[CheckMessage]:
-    """Without the forms' own fonts another one would be used silently."""
+    """Report missing fonts, which would otherwise be replaced silently when printing."""
     problems: list[CheckMessage] = []
     for number, family in enumerate((*glyphs.FAMILIES, *glyphs.OTHER_FAMILIES), start=2):
         try:
@@ -54,7 +57,10 @@ def fonts_are_there(app_configs: Any, **kwargs: Any) -> list[CheckMessage]:
 
 
 def _can_load(library: str) -> bool:
-    """Asks the dynamic linker: importing WeasyPrint for the same answer takes a quarter of a second."""
+    """Return whether the dynamic linker can load `library`.
+
+    Importing WeasyPrint to find out takes a quarter of a second.
+    """
     try:
         ctypes.CDLL(library)
     except OSError:

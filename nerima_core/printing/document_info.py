@@ -1,6 +1,6 @@
-"""奥付: what a PDF says of itself beside its title, for all that is printed inside a `using` block.
+"""The author, date and page numbering of the PDFs that are rendered inside a `using` block.
 
-Sheets that lay themselves out call `pdf.render` on their own; so whoever knows author and day sets them around it.
+Some sheets call `pdf.render` themselves, so the caller that knows the author and date sets them around the call.
 """
 
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ PROGRAM = "nerima-privacy"  # a PDF's Creator
 
 @dataclass(frozen=True)
 class Imprint:
-    """Author and day of a PDF, and whether its pages are numbered when it has several."""
+    """The author and date of a PDF, and whether its pages are numbered if it has several."""
 
     author: str
     day: date
@@ -27,7 +27,10 @@ class Imprint:
 
     @property
     def created(self) -> str:
-        """The day's beginning in ISO 8601. No time of day, so that equal input gives equal bytes."""
+        """The PDF's creation time in ISO 8601.
+
+        It is always midnight JST, so that the same input gives the same bytes.
+        """
         return f"{self.day.isoformat()}T00:00:00+09:00"
 
 
@@ -35,7 +38,9 @@ _current: ContextVar[Imprint | None] = ContextVar("imprint", default=None)
 
 
 def current() -> Imprint:
-    """That of the innermost `using`; outside, the municipality and today."""
+    """Return the PDF properties set by the innermost `using` block; by default the municipality as
+    author, dated today.
+    """
     if found := _current.get():
         return found
     ours = municipality.last_read()
@@ -44,6 +49,6 @@ def current() -> Imprint:
 
 @contextmanager
 def using(**changes: Any) -> Iterator[None]:
-    """Inside the block, PDFs have these fields of Imprint."""
+    """Override the given `Imprint` fields (author, date, page numbering) for the PDFs rendered inside the block."""
     with _current.set(replace(current(), **changes)):
         yield

@@ -1,4 +1,4 @@
-"""What printing refuses, with a message for people."""
+"""The exceptions that printing raises, with messages for users."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -13,13 +13,13 @@ if TYPE_CHECKING:
 
 
 class UnknownSheet(DomainError):
-    """様式の誤り: no sheet is registered under this code."""
+    """Raised when no sheet (様式) is registered under a code."""
 
     template = "「{}」という様式はありません。"
 
 
 class NoLayout(DomainError):
-    """様式の版がない: no layout of this sheet is in force on the day of the form."""
+    """Raised when a sheet has no layout (様式の版) in force on the form's date."""
 
     def __init__(self, title: str, day: date) -> None:
         super().__init__(
@@ -29,7 +29,7 @@ class NoLayout(DomainError):
 
 
 class BrokenLayout(DomainError):
-    """様式の文言の誤り: a stored layout cannot be filled."""
+    """Raised when a sheet cannot be rendered because the wording of its stored layout has an error."""
 
     def __init__(self, title: str, problem: str) -> None:
         super().__init__(
@@ -39,7 +39,7 @@ class BrokenLayout(DomainError):
 
 
 class MissingGlyphs(DomainError):
-    """印刷できない文字: the form's fonts have no shape for these characters. `missing` names each of them once."""
+    """Raised when the fonts have no glyph for some characters. `missing` lists each of them once."""
 
     def __init__(self, missing: Sequence[Missing]) -> None:
         self.missing = list(missing)

@@ -1,6 +1,6 @@
-"""What WeasyPrint may read while it prints: the project's own static files and the pictures handed to this one print.
+"""Restricts what WeasyPrint may read to the project's static files and the images passed to the current render.
 
-Nothing else. A picture has the address `attachment:<digest>`: no path, and nobody can type it in.
+An image has the URL `attachment:<digest>`, which is not a path and which users cannot enter.
 """
 
 from collections.abc import Mapping
@@ -12,9 +12,9 @@ from weasyprint.urls import URLFetcher, URLFetcherResponse
 
 
 class StaticOnly(URLFetcher):
-    """Allows `data:`, files under `root` and `pictures` by their URLs; others are refused and noted in `refused`.
+    """A WeasyPrint URL fetcher that allows only `data:` URLs, files under `root` and the URLs in `pictures`.
 
-    A refused picture is left out and the print goes on.
+    Other URLs are recorded in `refused`. A rejected image is left out, and rendering continues.
     """
 
     def __init__(self, root: Path, *, pictures: Mapping[str, bytes] | None = None) -> None:
@@ -24,7 +24,7 @@ class StaticOnly(URLFetcher):
         self.refused: list[str] = []
 
     def fetch(self, url: str, headers: Any = None) -> Any:
-        """The content of an allowed address; ValueError for any other."""
+        """Return the content of an allowed URL. Raises ValueError for any other."""
         if content := self.pictures.get(url):
             return URLFetcherResponse(url, content)
         if not self._allowed(url):

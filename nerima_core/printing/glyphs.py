@@ -1,7 +1,8 @@
-"""Which characters of a text the form's fonts cannot show.
+"""Finds and handles the characters that the sheets' fonts cannot print.
 
-The fonts stand in the same order as in sheet.css. DejaVu is there for the check mark alone, which no Japanese font of
-the distribution has; any other character that only DejaVu knows counts as missing, because it would look foreign.
+The fonts are tried in the same order as in sheet.css. DejaVu is used only for the check mark, which none of the
+distribution's Japanese fonts has. Any other character that only DejaVu has counts as missing, because it would look out
+of place.
 """
 
 import re
@@ -15,7 +16,7 @@ from typing import Literal, NamedTuple
 from nerima_core.common.text import SOFT_BREAK, strip_invisible
 
 FAMILIES = ("BIZ UDMincho", "Noto Serif CJK JP")
-NAME_FAMILY, NAME_PACKAGE = "IPAmjMincho", "fonts-ipamj-mincho"  # the 漢字 of 戸籍; papers print without it too
+NAME_FAMILY, NAME_PACKAGE = "IPAmjMincho", "fonts-ipamj-mincho"  # optional; has the family registers' (戸籍) kanji
 OTHER_FAMILIES = ("BIZ UDGothic", "DejaVu Sans")  # for marked changes; for ☑
 CHECK_MARKS = frozenset("☑☐")
 GETA = "〓"
@@ -34,7 +35,9 @@ _REASONS: dict[Kind, str] = {
 
 @dataclass(frozen=True)
 class Missing:
-    """印刷できない文字: one character (or base and variation selector), its code point, and what is wrong with it."""
+    """A character, or a base plus variation selector, that cannot be printed as written, with its code
+    points and why.
+    """
 
     char: str
     codepoint_label: str
@@ -42,38 +45,41 @@ class Missing:
 
     @property
     def name(self) -> str:
-        """「U+20BB7 𠮷」; a character without a shape of its own is named by the code point alone."""
+        """The character's label for messages, such as 「U+20BB7 𠮷」; only the code point if it is invisible."""
         return self.codepoint_label if self.kind == "invisible" else f"{self.codepoint_label} {self.char}"
 
     @property
     def reason(self) -> str:
-        """Why it cannot be printed as it is, in Japanese."""
+        """The Japanese explanation of why the character cannot be printed as written."""
         return _REASONS[self.kind]
 
 
 class FontTables(NamedTuple):
-    """The code points of a font and its (base, selector) pairs."""
+    """The code points and the (base, variation selector) pairs that a font covers."""
 
     points: frozenset[int]
     pairs: frozenset[tuple[int, int]]
 
 
 class FontNotInstalled(RuntimeError):
-    """字体がない: the machine lacks a font of the forms."""
+    """Raised when a font that the sheets need is not installed."""
 
     def __init__(self, family: str) -> None:
         super().__init__(f"字体「{family}」が入っていません。")
 
 
 def find_font(family: str) -> tuple[str, int]:
-    """File and index (-1: the file holds one font) of an installed family; FontNotInstalled when there is none."""
+    """Return the file path and collection index (-1 for a single-font file) of a font family.
+
+    Raises FontNotInstalled.
+    """
     found = subprocess.run(  # noqa: S603  (fixed command; the family is one of ours)
         ["fc-match", "-f", "%{family}\n%{file}\n%{index}", family],  # noqa: S607
         capture_output=True,
         text=True,
         check=True,
     ).stdout
-    names, path, index = [*found.split("\n"), "", ""][:3]  # a machine without any font answers nothing
+    names, path, index = [*found.split("\n"), "", ""][:3]  # fc-match prints nothing if no font is installed
     if family not in names.split(","):
         raise FontNotInstalled(family)
     return path, int(index) if path.endswith(".ttc") else -1
@@ -81,7 +87,10 @@ def find_font(family: str) -> tuple[str, int]:
 
 @cache
 def font_tables(family: str) -> FontTables:
-    """What `family` covers (cmap and its format-14 part); read once per process, 20–90 ms. FontNotInstalled."""
+    """Return the code points and variation sequences (cmap format 14) that a font family covers.
+
+    Reading takes 20–90 ms and is cached per process. Raises FontNotInstalled.
+    """
     from fontTools.ttLib import TTFont
 
     path, index = find_font(family)
@@ -95,12 +104,15 @@ def font_tables(family: str) -> FontTables:
 
 
 def has_name_font() -> bool:
-    """Whether IPAmj明朝 is installed; looked up once per process."""
+    """Return whether the optional font for personal names, IPAmj Mincho, is installed. Cached per process."""
     return _is_installed(NAME_FAMILY)
 
 
 def missing(text: str) -> list[Missing]:
-    """The characters of `text` (plain or HTML: markup is ASCII) that do not print as written, each once, in order."""
+    """Return the characters of `text` that cannot be printed as written, each once, in order of appearance.
+
+    The text may be HTML, since markup is ASCII.
+    """
     bad = {char for char in set(text) if _kind(char) and not _SELECTORS.match(char)}
     found = [(text.index(char), _describe(char)) for char in bad]
     if _SELECTORS.search(text):
@@ -109,26 +121,29 @@ def missing(text: str) -> list[Missing]:
 
 
 def blocking(items: Iterable[Missing]) -> list[Missing]:
-    """Those that stop a print until someone allows 〓. A missing variant only warns, and the invisible is left out."""
+    """Return the characters that have no glyph at all, which block printing until the user accepts 〓 for them.
+
+    A missing variant only causes a warning, and invisible characters are dropped.
+    """
     return [item for item in items if item.kind == "absent"]
 
 
 def substitute(text: str) -> str:
-    """`text` with 〓 for every character without a shape; invisible ones are dropped."""
+    """Return `text` with 〓 in place of each character that has no glyph, and without invisible characters."""
     for item in blocking(missing(text)):
         text = text.replace(item.char, GETA)
     return without_invisible(text)
 
 
 def with_line_breaks(html: str) -> str:
-    """`html` with a break for each of Word's and Unicode's, which an earlier release may have stored."""
+    """Replace Word's and Unicode's line break characters, which an earlier release may have stored, with `<br>`."""
     pieces = _MARKUP.split(html)
     pieces[::2] = [SOFT_BREAK.sub("<br>", text) for text in pieces[::2]]
     return "".join(pieces)
 
 
 def without_invisible(text: str) -> str:
-    """`text` without the characters that print nothing."""
+    """Return `text` without control and other invisible characters, except for tabs and line ends."""
     for char in set(text):
         if _is_invisible(char):
             text = text.replace(char, "")
@@ -136,20 +151,24 @@ def without_invisible(text: str) -> str:
 
 
 def variant_warning(text: str) -> str:
-    """A sentence that names the variants which print in their base form; empty without any."""
+    """Return a warning that lists the kanji variants in `text` that will print in their base form, or "" if none."""
     names = "、".join(item.name for item in missing(text) if item.kind == "variant")
     way_out = "" if has_name_font() else "IPAmj明朝の導入を、システム管理者に依頼してください。"
     return names and f"字形のない異体字（{names}）は、元の字形で印刷されます。PDFで確認してください。{way_out}"
 
 
 def with_variant_fonts(html: str) -> str:
-    """`html` with each variant set in a font that has it. Pango chooses by the base alone, and drops the selector."""
+    """Return `html` with each kanji variant that the main font lacks wrapped in an element whose font has it.
+
+    Pango would choose the font by the base character alone and drop the variation selector.
+    """
 
     def in_its_font(pair: re.Match[str]) -> str:
         family = _family_of(pair[0])
         if family is None or family == FAMILIES[0]:
             return pair[0]
-        return f"""<x-variant style="font-family: '{family}'">{pair[0]}</x-variant>"""  # no rule for a span reaches it
+        # not a span, so that CSS rules for spans do not apply
+        return f"""<x-variant style="font-family: '{family}'">{pair[0]}</x-variant>"""
 
     if not _SELECTORS.search(html):
         return html
@@ -159,15 +178,15 @@ def with_variant_fonts(html: str) -> str:
 
 
 def _missing_pairs(text: str) -> Iterator[str]:
-    """Base and selector where a font shows the base, and none knows the pair."""
+    """Yield each variation sequence in `text` that no font has, although some font has its base character."""
     pairs = (base + selector for base, selector in dict.fromkeys(_SELECTED.findall(text)))
     return (pair for pair in pairs if _family_of(pair[0]) and not _family_of(pair))
 
 
 def _family_of(char: str) -> str | None:
-    """The first that has the character, or the base with its selector."""
+    """Return the first font family that has the character or variation sequence, or None."""
     for family in (*FAMILIES, NAME_FAMILY):
-        # Its private-use characters are not those that an old system meant.
+        # The name font's private-use characters are not the ones that a legacy system meant by those code points.
         if family == NAME_FAMILY and (unicodedata.category(char[0]) == "Co" or not has_name_font()):
             break
         tables = font_tables(family)
@@ -191,7 +210,10 @@ def _describe(char: str) -> Missing:
 
 @cache
 def _kind(char: str) -> Kind | None:
-    """None for a character that prints; cached, since a ward's texts use a few thousand different ones."""
+    """Return why `char` cannot be printed ("invisible" or "absent"), or None if it can.
+
+    The cache stays small, since a municipality's texts use only a few thousand characters.
+    """
     if char in "\t\n\r" or char in CHECK_MARKS:
         return None
     if _is_invisible(char):
@@ -201,6 +223,6 @@ def _kind(char: str) -> Kind | None:
 
 @cache
 def _is_invisible(char: str) -> bool:
-    # Cf holds the direction marks too, with which a text could be shown in another order than it is stored.
+    # Category Cf includes the direction marks, which could display a text in a different order than it is stored.
     is_control = unicodedata.category(char) in {"Cc", "Cf", "Cs", "Zl", "Zp"}
     return char not in "\t\n\r" and (is_control or not strip_invisible(f"a{char}")[1:])

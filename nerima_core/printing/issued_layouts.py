@@ -1,6 +1,6 @@
-"""発出のときの様式: a paper that has gone out prints with the layout as it stood then, which the trail has kept.
+"""Finds, in the audit trail, the layout as it was when a document was issued, so that reprints keep that wording.
 
-A date alone cannot say this: a layout may be changed on the day of a paper, or with effect from an earlier day.
+A date is not enough, because a layout may be edited on the day of issue or with retroactive effect.
 """
 
 from collections.abc import Iterable
@@ -16,7 +16,10 @@ from nerima_core.printing.models import SheetLayout
 
 
 def moments(issued: Issued, keys: Iterable[int] | None = None) -> dict[int, datetime]:
-    """When each row of `issued.model` (of those with these keys) last went out; none for a row that is not out."""
+    """Return {primary key: time of the latest issue} for the rows of `issued.model`, optionally limited to `keys`.
+
+    Rows that are not currently issued are left out.
+    """
     trail = issued.model.history.order_by()
     out = trail.filter(issued.state) if keys is None else trail.filter(issued.state, id__in=keys)
     if issued.state:
@@ -28,14 +31,17 @@ def moments(issued: Issued, keys: Iterable[int] | None = None) -> dict[int, date
 
 
 class Past:
-    """The trail of one layout's versions."""
+    """The audit trail of one layout's versions, used to look up the layout as it was at an earlier time."""
 
     def __init__(self, code: str) -> None:
         self._entries: list[Any] = list(SheetLayout.history.filter(code=code).order_by("history_id"))
         self._layouts: dict[int, SheetLayout | None] = {}
 
     def layout(self, day: date, moment: datetime) -> SheetLayout | None:
-        """The version for `day` as it was stored at `moment`, else as first stored; None if that cannot be printed."""
+        """Return the layout version in force on `day` as it was stored at `moment`, or else as it was first stored.
+
+        Return None if there is no such version or it cannot be rendered.
+        """
         then = {entry.id: entry for entry in self._entries if entry.history_date <= moment}
         entry = next((one for one in (*then.values(), *self._entries) if SheetLayout.holds_on(one, day)), None)
         if entry is None:

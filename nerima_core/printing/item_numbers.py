@@ -1,4 +1,4 @@
-"""Finds the figures that number the items of a list, as in 「1氏名、2住所」."""
+"""Finds the numbers that label the items of a list, as in 「1氏名、2住所」."""
 
 import re
 from itertools import pairwise
@@ -11,7 +11,10 @@ _NUMBERED = re.compile(
 
 
 def item_numbers(text: str) -> list[tuple[int, int]]:
-    """Return where each starts and ends. Figures are numbers only if they run 1, 2, 3, anew on any line."""
+    """Return the (start, end) offsets of the item numbers in a numbered list.
+
+    Return [] unless the numbers run 1, 2, 3 and so on. They may restart from 1 on any line.
+    """
     found = list(_NUMBERED.finditer(text))
     expected = 0
     for match in found:
@@ -20,5 +23,6 @@ def item_numbers(text: str) -> list[tuple[int, int]]:
         if not (starts_list or figure == expected > 1):
             return []
         expected = figure + 1
-    is_counted = any(first["item"] == second["item"] for first, second in pairwise(found))  # 1歳児、2歳児
+    # in 1歳児、2歳児 the digits belong to the items
+    is_counted = any(first["item"] == second["item"] for first, second in pairwise(found))
     return [] if is_counted else [match.span("number") for match in found]

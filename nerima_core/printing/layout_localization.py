@@ -1,4 +1,4 @@
-"""様式の文言を自治体に合わせる: the seeds are 練馬区's; another municipality gets them in its own words."""
+"""Adapts the wording of the default layouts, which are written for Nerima (練馬区), to another municipality."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -10,12 +10,16 @@ from django.conf import settings
 
 from nerima_core.common.municipality import MODEL_WARD, REVIEW_BOARD, Municipality
 
-PLACEHOLDER = Municipality(name="○○区")  # until the municipality has its name
+PLACEHOLDER = Municipality(name="○○区")  # used until the municipality's name is set
 TEXTS = ("form_label", "title", "wording")
 
 
 def worded(seeds: Sequence[Mapping[str, Any]], ours: Municipality) -> list[dict[str, Any]]:
-    """`seeds` for `ours`. Papers that name their `ward` stay that ward's, but for who has none and takes 練馬区's."""
+    """Return the default layouts with their texts adapted to the municipality `ours`.
+
+    A layout whose wording names a `ward` is left unchanged, except that Nerima's are adapted if `ours` has none of its
+    own.
+    """
     has_papers = any(seed["wording"].get("ward") == ours.name for seed in seeds)
     taken = {None} if has_papers else {None, MODEL_WARD}
     return [
@@ -40,15 +44,17 @@ def _worded(value: Any, ours: Municipality) -> Any:
 
 @cache
 def _neutral() -> dict[str, str]:
-    """What holds for 練馬区 alone, such as the articles of its ordinance, and what stands in its place."""
+    """Return a dict from phrases that apply only to Nerima, such as articles of its ordinance, to
+    neutral replacements.
+    """
     neutral: dict[str, str] = json.loads((Path(settings.BASE_DIR) / "fixtures" / "neutral-wording.json").read_text())
     return neutral
 
 
 def reworded(stored: Any, earlier: Sequence[Any], now: Any) -> Any:
-    """`stored` with each text that is still as one of the `earlier` seeds had it replaced by that of `now`.
+    """Return `stored` with each text that still matches one of the `earlier` defaults replaced by the text in `now`.
 
-    What the office has edited stays.
+    Texts that the office has edited are kept.
     """
     if isinstance(stored, dict) and isinstance(now, dict):
         return {
@@ -61,7 +67,7 @@ def reworded(stored: Any, earlier: Sequence[Any], now: Any) -> Any:
 
 
 def _in_list(item: Any, place: int, earlier: Sequence[Any], now: list[Any]) -> Any:
-    """A section is found by its key, wherever the office has moved it."""
+    """Update the unedited texts of one list item. An item with a key is matched by it, since it may have been moved."""
     if isinstance(item, dict) and "key" in item:
         place = next((at for at, one in enumerate(now) if one.get("key") == item["key"]), len(now))
     return reworded(item, [one[place] for one in earlier], now[place]) if place < len(now) else item

@@ -1,4 +1,4 @@
-"""初期値の更新: a new default, with what the office has edited in the version that it replaces."""
+"""Merges a new default layout with the edits that the office made to the version that it replaces."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -16,9 +16,9 @@ class _State:
 
 
 def edited_paths(trail: Iterable[Any], system_action: str) -> dict[int, frozenset[Path]]:
-    """For each version, the paths that people have changed, added or removed, in it or in those that it continues.
+    """Return {layout version id: paths that users changed, added or removed in it or in the versions it continues}.
 
-    `trail`: the history rows of one layout, the oldest first.
+    `trail` is the history rows of one layout, oldest first.
     """
     states: dict[int, _State] = {}
     for entry in trail:
@@ -34,7 +34,7 @@ def edited_paths(trail: Iterable[Any], system_action: str) -> dict[int, frozense
 
 
 def merged(stored: Any, default: Any, edited: Collection[Path], path: Path = ()) -> Any:
-    """`default`, but as `stored` at the `edited` paths."""
+    """Return `default` with the values of `stored` kept at the `edited` paths."""
     if not _is_touched(path, edited):
         return default
     old, new = _named(stored), _named(default)
@@ -53,12 +53,15 @@ def merged(stored: Any, default: Any, edited: Collection[Path], path: Path = ())
 
 
 def _named(node: Any) -> dict[str, Any] | None:
-    """A list whose items have no names is one value: its second text is not known to be the default's second."""
+    """Return a node's children by name, or None for a scalar or a list whose items have no keys.
+
+    Such a list is merged as one value, because its items cannot be matched to the default's by position.
+    """
     return None if isinstance(node, list) and not keys_of(node) else children(node)
 
 
 def _nodes(node: Any, path: Path) -> Iterator[tuple[Path, Any]]:
-    """Values; of a list with named items their order."""
+    """Yield (path, value) for `node` and all its descendants. The value of a keyed list is the order of its keys."""
     inner = _named(node)
     if inner is None:
         yield path, node
@@ -73,7 +76,7 @@ def _is_touched(path: Path, edited: Collection[Path]) -> bool:
 
 
 def _interleaved(first: Iterable[str], second: Iterable[str]) -> list[str]:
-    """The names of `first`; each other one of `second` follows the name that it follows there."""
+    """Return the names in `first`, with each extra name from `second` inserted after its predecessor there."""
     names, place = list(first), 0
     for name in second:
         if name not in names:

@@ -1,6 +1,6 @@
-"""様式の部分: each text of a layout has a path, such as ("wording", "sections", "reason", "heading").
+"""Addresses each text of a layout by a path, such as ("wording", "sections", "reason", "heading").
 
-An item of a list is named by its `key` or `code`, so that its path holds wherever the item is moved.
+A list item is named by its `key` or `code`, so that its path stays the same when it is moved.
 """
 
 import re
@@ -16,12 +16,12 @@ Path = tuple[str, ...]
 PRINTED = ("form_label", "title", "draft_mark", "wording")
 PLACE = re.compile(r"\{(\w+)\}")
 _IDENTIFIER = re.compile(r"[a-z][a-z0-9_-]*")
-# Keys whose value tells the program something even where it is empty or Japanese.
+# Keys whose values are settings and not display text, even if they are empty or in Japanese.
 _SETTINGS = {"key", "code", "style", "arrangement", "numbering", "part", "fill", "place", "ward"}
 
 
 def children(node: Any) -> dict[str, Any] | None:
-    """What a mapping or a list holds, by name; None for anything else."""
+    """Return the children of a mapping or list as a dict by key (or by index), or None for any other value."""
     if isinstance(node, Mapping):
         return dict(node)
     if not isinstance(node, list):
@@ -30,20 +30,23 @@ def children(node: Any) -> dict[str, Any] | None:
 
 
 def keys_of(items: list[Any]) -> list[str]:
-    """The names of a list's items; empty unless each has one of its own."""
+    """Return the `key` or `code` of each list item, or [] unless every item has a distinct one."""
     keys = [str(item.get("key") or item.get("code") or "") if isinstance(item, Mapping) else "" for item in items]
     return keys if all(keys) and len(set(keys)) == len(keys) else []
 
 
 def at(node: Any, path: Path) -> Any:
-    """What stands at `path`; None where nothing does."""
+    """Return the value at `path` in a nested layout structure, or None if there is none."""
     for name in path:
         node = (children(node) or {}).get(name)
     return node
 
 
 def texts_of(layout: Layout) -> dict[Path, str]:
-    """The texts that people read, in the order of the default: PostgreSQL keeps no order of keys."""
+    """Return the layout's display texts by path, in the default layout's order.
+
+    PostgreSQL does not preserve the order of JSON keys.
+    """
     defaults = default_leaves(layout["code"])
     found = {
         path: value
@@ -55,7 +58,7 @@ def texts_of(layout: Layout) -> dict[Path, str]:
 
 
 def with_texts(layout: Layout, texts: Mapping[Path, Any]) -> dict[str, Any]:
-    """A copy of `layout` with other values at these paths."""
+    """Return a deep copy of `layout` with the values at the given paths replaced."""
     changed = deepcopy(dict(layout))
     for path, text in texts.items():
         parent = at(changed, path[:-1])
@@ -64,13 +67,13 @@ def with_texts(layout: Layout, texts: Mapping[Path, Any]) -> dict[str, Any]:
 
 
 def leaves(layout: Layout) -> Iterator[tuple[Path, Any]]:
-    """Every single value of a layout, with its path."""
+    """Yield (path, value) for every scalar value in the printed fields of a layout."""
     return _leaves({name: layout[name] for name in PRINTED}, ())
 
 
 @cache
 def default_leaves(code: str) -> dict[Path, list[Any]]:
-    """What the seeds of a layout have at each path, the latest first."""
+    """Return a dict from each path to the values that the layout's default versions have there, newest first."""
     found: dict[Path, list[Any]] = {}
     for seed in seeds_of(code):
         for path, value in leaves(seed):

@@ -1,4 +1,4 @@
-"""様式の点検: what would keep a layout from printing, part by part, with the way out."""
+"""Validates a layout part by part, with error messages that say how to fix it."""
 
 import re
 from collections.abc import Collection, Mapping
@@ -13,7 +13,7 @@ from nerima_core.printing.errors import UnknownSheet
 from nerima_core.printing.layout_parts import PLACE, Path
 from nerima_core.printing.part_names import label_of
 
-# What filling a wording raises when a key, a placeholder or a type is wrong.
+# The exceptions that rendering raises when a layout has a wrong key, placeholder or type.
 WORDING_ERRORS = (LookupError, TypeError, AttributeError, ValueError)
 WHOLE: Path = ("wording",)
 _BRACED = re.compile(r"[{｛]+[^{}｛｝\n]*[}｝]+")
@@ -23,13 +23,16 @@ _PROBE = "〘見本〙"
 
 
 def sample_fragment(layout: Layout) -> SafeString:
-    """The sheet of `layout`, filled with sample values; raises what a wrong wording raises."""
+    """Render the layout's sheet as HTML with sample values.
+
+    An invalid layout raises one of `WORDING_ERRORS` or DomainError.
+    """
     sheet = for_layout(layout["code"])
     return render_to_string(sheet.template, sheet.context(sheet.sample(layout) if sheet.sample else {}, layout, None))
 
 
 def try_sample(layout: Layout) -> SafeString | None:
-    """As `sample_fragment`; None for a wrong wording."""
+    """Render the layout's sheet as HTML with sample values, or return None if the layout is invalid."""
     try:
         return sample_fragment(layout)
     except (*WORDING_ERRORS, DomainError):
@@ -37,25 +40,28 @@ def try_sample(layout: Layout) -> SafeString | None:
 
 
 def is_printed(layout: Layout, path: Path, value: object = _PROBE) -> bool:
-    """Whether the sample looks different with `value` at `path`."""
+    """Return whether the part at `path` affects the output, by rendering the sample with `value` there."""
     return try_sample(layout_parts.with_texts(layout, {path: value})) != try_sample(layout)
 
 
 def default_places(code: str, path: Path | None = None) -> list[str]:
-    """The placeholders that the defaults have in one part, or in any."""
+    """Return the placeholder names that the default layouts use at `path`, or anywhere if `path` is None."""
     defaults = layout_parts.default_leaves(code)
     texts = defaults.get(path, []) if path else [text for values in defaults.values() for text in values]
     return list(dict.fromkeys(name for text in texts if isinstance(text, str) for name in PLACE.findall(text)))
 
 
 def places_of(layout: Layout) -> list[str]:
-    """All placeholders of a layout."""
+    """Return the names of all placeholders that are available in a layout."""
     sheet = for_layout(layout["code"])
     return list(sheet.placeholders(layout)) if sheet.placeholders else default_places(layout["code"])
 
 
 def faults_of(layout: Layout) -> dict[Path, str]:
-    """What is wrong, by part; under WHOLE what belongs to no single one. Empty for a layout that prints."""
+    """Validate a layout and return its error messages by path; {} if it can be printed.
+
+    An error that belongs to no single part is under `WHOLE`.
+    """
     if found := faults_of_parts(layout):
         return found
     problem = problem_with(layout) or _problem_with_sample(layout)
@@ -63,17 +69,23 @@ def faults_of(layout: Layout) -> dict[Path, str]:
 
 
 def faults_of_parts(layout: Layout) -> dict[Path, str]:
-    """Those that single texts have. Quick where the placeholders are the defaults': nothing is drawn."""
+    """Return the errors in a layout's individual texts, by path.
+
+    This is fast if the texts with placeholders are unchanged from the defaults, because nothing is rendered.
+    """
     try:
         return _of_parts(for_layout(layout["code"]), layout)
     except UnknownSheet as error:
         return {WHOLE: str(error)}
-    except WORDING_ERRORS:  # the sheet cannot even tell its placeholders
+    except WORDING_ERRORS:  # the sheet cannot even list its placeholders
         return {WHOLE: _MISFIT}
 
 
 def dropped(stored: Layout, edited: Layout) -> dict[Path, str]:
-    """The parts from which an edit takes what the law asks for, without putting it in another."""
+    """Return error messages, by path, for the parts from which an edit removes legally required text.
+
+    Text that was only moved to another part is not an error.
+    """
     defaults, kept = layout_parts.default_leaves(stored["code"]), "\n".join(layout_parts.texts_of(edited).values())
     gone = [words for words in for_layout(stored["code"]).essentials if words not in kept]
     found = {}
@@ -85,13 +97,13 @@ def dropped(stored: Layout, edited: Layout) -> dict[Path, str]:
 
 
 def without_braces(layout: Layout, paths: Collection[Path]) -> Layout:
-    """`layout` with the placeholders of these parts as plain words."""
+    """Return a copy of `layout` with the braces removed at `paths`, which turns those placeholders into plain text."""
     texts = layout_parts.texts_of(layout)
     return layout_parts.with_texts(layout, {path: _BRACE.sub("", texts[path]) for path in paths if path in texts})
 
 
 def in_words(layout: Layout, faults: Mapping[Path, str]) -> list[str]:
-    """Each fault behind the name of its part."""
+    """Return the error messages as a list, each prefixed with the label of its layout part, if it has one."""
     return [
         fault if path == WHOLE else f"{label_of(for_layout(layout['code']), layout, path)}：{fault}"
         for path, fault in faults.items()
@@ -108,7 +120,7 @@ def _of_parts(sheet: Sheet, layout: Layout) -> dict[Path, str]:
     braced = {path: text for path, text in layout_parts.texts_of(layout).items() if _BRACE.search(text)}
     unusual = {path: text for path, text in braced.items() if text not in defaults.get(path, ())}
     if unusual:
-        # Each placeholder is tried where no other part can be the cause of a failure.
+        # Test each placeholder in a layout where no other part can cause a failure.
         plain = without_braces(layout, unusual)
         known = {*places_of(plain), *_sample_names(sheet, plain)}
         found |= {path: fault for path, text in unusual.items() if (fault := _fault(sheet, plain, path, text, known))}
@@ -116,7 +128,10 @@ def _of_parts(sheet: Sheet, layout: Layout) -> dict[Path, str]:
 
 
 def _sample_names(sheet: Sheet, layout: Layout) -> Collection[str]:
-    """A sheet may fill in more than today's defaults use, such as what an earlier release's used."""
+    """Return the names in the sheet's sample values, or () if it declares its placeholders or has no sample.
+
+    A sheet may support more placeholders than the current defaults use, such as those of an earlier release.
+    """
     return () if sheet.placeholders or not sheet.sample else sheet.sample(layout).keys()
 
 
@@ -141,7 +156,10 @@ def _fault(sheet: Sheet, plain: Layout, path: Path, text: str, known: Collection
 
 
 def _is_filled(sheet: Sheet, plain: Layout, path: Path, name: str) -> bool:
-    """Tried on the sample. Of a sheet that declares nothing, the part must be seen there as well."""
+    """Return whether the placeholder `name` is filled in at `path` when the sample is rendered.
+
+    If the sheet declares no placeholders, the part must also be visible in the sample.
+    """
     shown = try_sample(layout_parts.with_texts(plain, {path: f"{_PROBE}{{{name}}}"}))
     return shown is not None and f"{_PROBE}{{" not in shown and (sheet.placeholders is not None or _PROBE in shown)
 

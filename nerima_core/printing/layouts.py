@@ -1,4 +1,4 @@
-"""様式の版の初期登録: the seeds, written into a new database and followed by one that is in use."""
+"""Loads the default layouts (様式の版の初期登録) into a new database and keeps them up to date in an existing one."""
 
 from collections.abc import Collection, Iterable
 from datetime import date
@@ -27,10 +27,10 @@ Seed = dict[str, Any]
 
 @transaction.atomic
 def seed_layouts(actor: Actor, ours: Municipality | None = None) -> list[SheetLayout]:
-    """様式の版の初期登録: bring the layouts to what the seeds say, but for the parts that the office has edited.
+    """Create or update the stored layouts from the defaults, keeping the parts that the office has edited.
 
-    In the words of `ours`, else of the municipality of this database. Answers the versions that are new or say
-    something new. Papers that have gone out keep their wording (printing.as_issued).
+    The wording is adapted to `ours`, by default this database's municipality. Return the versions that are new or whose
+    wording changed. Issued documents keep their wording (`printing.issued_layouts`).
     """
     stored: dict[str, list[SheetLayout]] = {}
     for layout in SheetLayout.objects.select_for_update():
@@ -60,7 +60,10 @@ def _end(one: SheetLayout | Seed) -> date:
 
 
 def _within(layout: SheetLayout, seed: Seed, versions: list[SheetLayout], actor: Actor) -> SheetLayout:
-    """The piece of `layout` in the period of `seed`; what lies outside becomes a version of its own."""
+    """Split `layout` at the boundaries of the seed's period, and return the version that lies inside it.
+
+    The split versions are saved, and the new ones are appended to `versions`.
+    """
     for day in (_start(seed), _end(seed)):
         if _start(layout) < day < _end(layout):
             rest = layout.continued(day)
@@ -71,7 +74,11 @@ def _within(layout: SheetLayout, seed: Seed, versions: list[SheetLayout], actor:
 
 
 def _follow(layout: SheetLayout, seed: Seed, edited: Collection[Path], actor: Actor) -> list[SheetLayout]:
-    """Not validated: a part that the office has stored wrong must not stop an upgrade; its page names it."""
+    """Merge the seed into `layout`, keeping the `edited` paths, and save it. Return [layout] if it changed, else [].
+
+    The result is not validated, so that an error in the office's edits cannot stop an upgrade. The layout's page
+    reports it.
+    """
     old = {name: getattr(layout, name) for name in PRINTED}
     new = merged(old, {name: seed[name] for name in PRINTED}, edited)
     for name, value in new.items():
@@ -87,9 +94,9 @@ def _follow(layout: SheetLayout, seed: Seed, edited: Collection[Path], actor: Ac
 def reword_layouts(
     actor: Actor, ours: Municipality, earlier: Iterable[Municipality] = (), *, since: date | None = None
 ) -> list[SheetLayout]:
-    """Put what is still as it was seeded, for 練馬区 or one of `earlier`, into the words of `ours`.
+    """Adapt to `ours` the layout texts that still match the defaults for Nerima or for one of `earlier`.
 
-    With `since`, the days before it keep their wording. Answers the layouts that say something new.
+    If `since` is given, earlier dates keep their wording. Return the layouts that changed.
     """
     stored = list(SheetLayout.objects.exclude(valid_to__lte=since) if since else SheetLayout.objects.all())
     if not stored:
@@ -108,7 +115,7 @@ def reword_layouts(
 
 
 def _seed_of(layout: SheetLayout, seeds: list[dict[str, Any]]) -> int | None:
-    """The place of the seed that was in use when `layout` began."""
+    """Return the index in `seeds` of the default that was in use when `layout` began, or None."""
     begun = [
         (seed["valid_from"] or date.min, at)
         for at, seed in enumerate(seeds)

@@ -1,7 +1,7 @@
-"""Letterhead (文書の頭書き) of every outgoing paper: 文書番号, date, addressee, issuer, seal and contact.
+"""The letterhead (文書の頭書き) of outgoing documents: document number, date, addressee, issuer, seal and contact.
 
-A letterhead is plain texts, so that an issued paper can store it. `printing/_letterhead.html` prints it above the
-title and `printing/_letter_contact.html` prints the contact at the end.
+A letterhead consists of plain strings, so that an issued document can store it. `printing/_letterhead.html` prints it
+above the title, and `printing/_letter_contact.html` prints the contact at the end.
 """
 
 from datetime import date
@@ -16,7 +16,7 @@ REQUIRED = {"number": "文書番号", "day": "日付", "to_name": "宛名", "iss
 
 
 class Letterhead(TypedDict):
-    """Each part as it prints; empty where it is not known yet."""
+    """The texts of a document's letterhead as they are printed. A text that is not known yet is empty."""
 
     number: str
     day: str
@@ -37,7 +37,10 @@ def letterhead(
     seal: str = SEAL,
     office: str = "",
 ) -> Letterhead:
-    """`to_name` includes its honorific; `issuer` is `organization.municipality.signature(department, day)`."""
+    """Build a letterhead with the municipality's contact details and an empty postal address.
+
+    `to_name` includes the honorific. `issuer` is `organization.municipality.signature(department, day)`.
+    """
     return Letterhead(
         number=number,
         day=format_date(day) if day else "",
@@ -51,13 +54,18 @@ def letterhead(
 
 
 def contact(office: str = "") -> str:
-    """問合せ先: `office` (by default the privacy office), then the municipality's address and telephone."""
+    """Return a letter's contact block (問合せ先): the office's name, the municipality's address and its telephone.
+
+    `office` defaults to the privacy office.
+    """
     ours = municipality.current()
     telephone = f"電話　{ours.telephone}" if ours.telephone else ""
     return "\n".join(filter(None, [f"{ours.name}　{office or ours.office}".strip(), ours.address, telephone]))
 
 
 def unset_contact() -> str:
-    """「所在地と電話番号」: what the municipality's settings lack for a 問合せ先."""
+    """Return the labels of the contact details missing from the municipality's settings, such as
+    「所在地と電話番号」.
+    """
     ours = municipality.current()
     return "と".join(label for label, text in (("所在地", ours.address), ("電話番号", ours.telephone)) if not text)

@@ -1,4 +1,7 @@
-"""様式の版: which wording a sheet has on which day. A ward's decision, so a row with a period, not code."""
+"""The model for dated versions of a sheet's layout (様式の版).
+
+The municipality decides the wording, so it is data and not code.
+"""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -16,7 +19,9 @@ from nerima_core.printing.part_names import name_of
 
 
 class SheetLayout(TrackedModel):
-    """様式の版: number, article, title, headings and option lists of one sheet, in use for a period."""
+    """One version of a sheet's layout (様式の版), used for a period: form number, article, title,
+    headings and options.
+    """
 
     code = models.SlugField("様式", max_length=60)
     valid_from = models.DateField("使用開始日", null=True, blank=True, help_text="空欄の場合は当初から使用します。")
@@ -26,7 +31,7 @@ class SheetLayout(TrackedModel):
     draft_mark = models.BooleanField("標題に「（案）」を付ける", default=False)
     wording = models.JSONField("文言", default=dict)
     adopted_on = models.DateField("採用した日", null=True, blank=True, editable=False)
-    # Empty while the version says what it was seeded with: then no paper can have gone out with other words.
+    # Null while the version still has its initial wording, so no document can have been issued with another.
     revised_at = models.DateTimeField("文言の変更日時", null=True, blank=True, editable=False)
     seed_digest = models.CharField("元にした初期値", max_length=64, blank=True, default="", editable=False)
 
@@ -43,7 +48,7 @@ class SheetLayout(TrackedModel):
                 fields=["code", "valid_from"],
                 violation_error_message="この様式には、同じ日に始まる版が既にあります。",
             ),
-            # Two empty dates are not equal for a database, so the first version of all time needs its own rule.
+            # A unique constraint treats nulls as distinct, so the version without a start date needs its own.
             models.UniqueConstraint(
                 name="sheet_layout_one_first",
                 fields=["code"],
@@ -62,7 +67,7 @@ class SheetLayout(TrackedModel):
         return f"{self.form_label} {self.title}".strip()
 
     def clean(self) -> None:
-        """Periods of one sheet must not overlap, and the wording must be complete (ValidationError)."""
+        """Raise ValidationError if the period overlaps another version's or the wording has errors."""
         if SheetLayout.objects.overlapping(self).filter(code=self.code).exists():
             raise ValidationError({"valid_from": "この様式の他の版と、使用する期間が重なっています。"})
         layout = self.as_mapping()
@@ -70,7 +75,9 @@ class SheetLayout(TrackedModel):
             raise ValidationError({"wording": problems})
 
     def require_essentials(self) -> None:
-        """ValidationError where this wording drops what the law asks for from the version it replaces or follows."""
+        """Raise ValidationError if this wording removes legally required text from the version that it replaces or
+        follows.
+        """
         versions = list(SheetLayout.objects.filter(code=self.code))
         earlier = [one for one in versions if (one.valid_from or date.min) <= (self.valid_from or date.min)]
         candidates = [one for one in versions if one.pk == self.pk] or earlier[-1:] or versions[:1]
@@ -80,32 +87,32 @@ class SheetLayout(TrackedModel):
 
     @property
     def name(self) -> str:
-        """What staff call it."""
+        """The layout's display name in staff pages."""
         return name_of(self.code, self.title)
 
     @property
     def period(self) -> str:
-        """「令和5年4月1日から」, with the last day of use where there is one."""
+        """The period of use as text, such as 「令和5年4月1日から」, with the last day if there is one."""
         start = f"{format_date(self.valid_from)}から" if self.valid_from else ""
         end = f"{format_date(self.valid_to - timedelta(days=1))}まで" if self.valid_to else ""
         return start + end or "当初から"
 
     @property
     def lock(self) -> int:
-        """Changes with each write to any version of this layout."""
+        """The optimistic locking value, which changes with each write to any version of this layout."""
         return int(SheetLayout.history.filter(code=self.code).aggregate(last=Max("history_id"))["last"] or 0)
 
     def holds_on(self, day: date) -> bool:
-        """Whether `day` lies in its period."""
+        """Return whether this layout version is in force on `day`."""
         return (self.valid_from or date.min) <= day and (self.valid_to is None or day < self.valid_to)
 
     def continued(self, day: date) -> SheetLayout:
-        """End this version before `day`, and give its copy for the rest of its period; neither is saved."""
+        """End this version just before `day`, and return a copy for the rest of its period. Neither is saved."""
         kept = ("code", "valid_to", "form_label", "title", "draft_mark", "wording", "adopted_on", "seed_digest")
         rest = SheetLayout(valid_from=day, revised_at=self.revised_at, **{name: getattr(self, name) for name in kept})
         self.valid_to = day
         return rest
 
     def as_mapping(self) -> Mapping[str, Any]:
-        """What a sheet's context function takes: plain values, no database behind them."""
+        """Return the layout as the plain dict that a sheet's context function takes."""
         return {name: getattr(self, name) for name in ("code", "form_label", "title", "draft_mark", "wording")}

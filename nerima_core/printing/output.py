@@ -1,4 +1,4 @@
-"""様式を印刷: rows of a sheet to one PDF, with the check for characters that the fonts lack."""
+"""Renders rows of a sheet as one PDF, checking for characters that the fonts lack."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
@@ -7,23 +7,28 @@ from typing import Any
 from nerima_core.printing import document_info, glyphs, pdf, pdf_concatenation, sheets
 from nerima_core.printing.errors import MissingGlyphs
 
-# (row, allow_missing) → the PDF of a row that was issued; None for one that is printed as it stands.
+# Takes (row, allow_missing). Returns the stored PDF of an issued row, or None to render the row from current data.
 Issued = Callable[[Any, bool], bytes | None]
 
 _ISSUED: dict[str, Issued] = {}
 
 
 def serve_issued(code: str, issued: Issued) -> None:
-    """Have `issued` asked before a row of this sheet is printed (files.issued)."""
+    """Register a callback that supplies the stored PDF of a sheet's issued rows (`files.issued_pdfs`).
+
+    It is called before each row of the sheet is rendered.
+    """
     _ISSUED[code] = issued
 
 
 def print_rows(sheet: sheets.Sheet, rows: Iterable[Any], *, today: date, allow_missing: bool = False) -> bytes:
-    """The PDF of `rows`, each on a new page in the layout of its own day (`today` for a draft).
+    """Return one PDF of `rows`, each starting on a new page in the layout for its own date (`today` for a draft).
 
-    Raises MissingGlyphs when a character has no shape in the form's fonts; with `allow_missing` it prints as 〓.
-    Raises NoLayout when no layout was in use on a form's day. The document's title is the sheet's, with the row's name
-    when there is only one. Of an issued row it is the PDF that was kept, or a DomainError that says why not.
+    An issued row gives its stored PDF, or raises a DomainError that says why it cannot. The PDF's title is the sheet's,
+    plus the row's label if there is only one row.
+
+    Raises MissingGlyphs if the fonts lack a character, unless `allow_missing` lets it print as 〓. Raises NoLayout if
+    no layout is in force on a form's date.
     """
     rows = list(rows)
     if sheet.complete is not None and sheet.bound is None:
@@ -38,7 +43,10 @@ def print_rows(sheet: sheets.Sheet, rows: Iterable[Any], *, today: date, allow_m
 
 
 def print_anew(sheet: sheets.Sheet, row: Any, today: date, allow_missing: bool) -> bytes:
-    """One completed row as it stands, whether or not a PDF of it is kept. Raises as `print_rows`."""
+    """Render one row as a PDF from its current data, ignoring any stored PDF.
+
+    The caller runs `sheet.complete` first. Raises MissingGlyphs, NoLayout.
+    """
     if sheet.bound is not None:
         return sheet.bound(row, today, allow_missing)
     return _print_fragments(sheet, [row], today, allow_missing)
@@ -62,17 +70,20 @@ def _print_fragments(sheet: sheets.Sheet, rows: Sequence[Any], today: date, allo
 
 
 def pictures_of(sheet: sheets.Sheet, row: Any) -> Mapping[str, bytes]:
-    """The pictures that a row's fragment shows."""
+    """Return the images in a row's printed sheet, by digest."""
     return sheet.pictures(row) if sheet.pictures is not None else {}
 
 
 def print_one(sheet: sheets.Sheet, row: Any, today: date, allow_missing: bool) -> bytes:
-    """One row of a sheet, as `print_rows` prints it."""
+    """Return the PDF of a single row of a sheet. This is a shortcut for `print_rows`."""
     return print_rows(sheet, [row], today=today, allow_missing=allow_missing)
 
 
 def checked(fragments: Iterable[str], *, allow_missing: bool) -> list[str]:
-    """The fragments, fit to be printed: MissingGlyphs for what has no shape, or 〓 in its place when allowed."""
+    """Return the HTML fragments after checking that the fonts have all their characters.
+
+    A character without a glyph raises MissingGlyphs, or is replaced with 〓 if `allow_missing` is set.
+    """
     fragments = list(fragments)
     if allow_missing:
         return [glyphs.substitute(fragment) for fragment in fragments]

@@ -1,7 +1,7 @@
-"""製本: many papers as one PDF for a meeting, with stamps on every page and an outline.
+"""Binds a meeting's papers into one PDF packet (製本), with bookmarks and a stamp on every page.
 
-A stamp says which paper a page belongs to, the paper's own page, and the page of the whole: continuous numbers beside
-each paper's own. PDFs from elsewhere get the 資料番号 in a box too, which our own sheets print themselves.
+A stamp names the paper and gives the page number both within the paper and within the packet. Uploaded PDFs also get
+the paper's number (資料番号) in a box, which the application's own sheets print themselves.
 """
 
 from collections.abc import Iterator, Sequence
@@ -13,9 +13,10 @@ from nerima_core.printing.pdf_concatenation import PdfPart
 
 @dataclass(frozen=True)
 class Section:
-    """資料: its bookmark, its parts, the label of its stamp (「資料１」), a note beside it (「机上配布」).
+    """One meeting paper (資料) in a packet, with its bookmark and its PDF parts.
 
-    `restriction` is stamped at the top of each of its pages, and says who must not get them.
+    `label` (「資料１」) and `note` (「机上配布」) are stamped in the footer. `restriction` is stamped at the top of
+    each page and says who must not receive it.
     """
 
     bookmark: str
@@ -26,9 +27,10 @@ class Section:
 
 
 def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
-    """`sections` in their order as one PDF: stamped, with an outline of papers and their parts.
+    """Return `sections` as one PDF with stamped pages and bookmarks for the papers and their parts.
 
-    `name`: whose copy it is, printed on its first page. Equal input gives equal bytes. ValueError for no section.
+    `name` is the recipient, printed on the first page. The same input gives the same bytes. Raises ValueError if
+    `sections` is empty.
     """
     import pikepdf
 
@@ -39,7 +41,7 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
         raise ValueError("nothing to bind")
     with pikepdf.new() as bound:
         gatherer = Gatherer(bound)
-        outline, pages = [], []  # of each page: its section, its place in that, their number, and its box
+        outline, pages = [], []  # per page: section, page in section, section's page count, boxed label
         for section in sections:
             top, boxes = pikepdf.OutlineItem(section.bookmark, len(bound.pages), "Fit"), []
             for part in section.parts:
@@ -56,7 +58,7 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
 
 
 def pages_of(content: bytes) -> int:
-    """How many pages a PDF has."""
+    """Return the number of pages in a PDF."""
     import pikepdf
 
     with pikepdf.open(BytesIO(content)) as pdf:

@@ -1,4 +1,4 @@
-"""様式の部分の名称: what the office reads for a part of a layout and for a placeholder (fixtures/layout-parts.json)."""
+"""The Japanese labels of layout parts and placeholders in the layout editor (fixtures/layout-parts.json)."""
 
 import json
 import pathlib
@@ -11,23 +11,29 @@ from nerima_core.common.municipality import localize
 from nerima_core.printing.catalog import Layout, Sheet
 from nerima_core.printing.layout_parts import PLACE, Path, at, children
 
-_QUOTED = 16  # characters of a text that name it
+_QUOTED = 16  # the most characters of a text that are quoted as its label
 
 
 def name_of(code: str, title: str) -> str:
-    """A layout in a list: a general word for what each paper fills in, and what tells it from a namesake."""
+    """Return a layout's display name: its title with generic words for the placeholders.
+
+    A qualifier is added where layouts share a title.
+    """
     case = _names()["layouts"].get(code)
     return PLACE.sub(lambda place: _names()["in_titles"].get(place[1], "○○"), title) + (f"（{case}）" if case else "")
 
 
 def group_of(path: Path) -> str:
-    """The heading under which a part is edited."""
+    """Return the heading under which the layout editor shows the part at `path`."""
     groups = _names()["groups"]
     return str(groups.get(path[1], groups["phrases"]) if len(path) > 2 else groups[""])
 
 
 def label_of(sheet: Sheet, layout: Layout, path: Path) -> str:
-    """「本文」, 「「延長の理由」の見出し」; a part without a name is called by its own words."""
+    """Return the editor's label for a layout part, such as 「本文」.
+
+    A part without a name is labelled by quoting its text.
+    """
     group, key = path[1] if len(path) > 2 else "", path[-1]
     if group == "blanks":
         return f"「{_box(sheet, layout, key)}」が空欄のとき"
@@ -45,7 +51,7 @@ def label_of(sheet: Sheet, layout: Layout, path: Path) -> str:
 
 
 def meaning_of(sheet: Sheet, layout: Layout, place: str) -> str:
-    """What is printed in place of {`place`}."""
+    """Return the Japanese description of the placeholder `place`, which says what is printed there."""
     declared = sheet.placeholders(layout) if sheet.placeholders else {}
     meaning = declared.get(place) or _names()["places"].get(place) or sheet.part_labels.get(place)
     return localize(str(meaning or _label(layout, place) or place))

@@ -1,6 +1,6 @@
-"""From sheet fragments to one PDF.
+"""Renders the HTML fragments of sheets as one PDF.
 
-WeasyPrint is loaded with the first print: that takes a fifth of a start, and most processes print nothing.
+WeasyPrint is imported on first use, because it takes a fifth of the start-up time and most processes print nothing.
 """
 
 import logging
@@ -25,27 +25,27 @@ logger = logging.getLogger("printing.pdf")
 
 STYLESHEETS = ("css/sheet.css", "css/report.css", "css/page.css")
 PAGE_NUMBERS = "css/page-numbers.css"
-VARIANT = "pdf/a-2a"  # and PDF/UA-1, which printing.tagging adds
+VARIANT = "pdf/a-2a"  # `printing.pdf_tags` adds PDF/UA-1
 PICTURE = "attachment:"
 Pictures = Mapping[str, bytes] | None
 
 
 class Printed(NamedTuple):
-    """A print and the addresses that were refused while it was made (none, if all is well)."""
+    """A rendered PDF and the URLs that were blocked while rendering it (normally none)."""
 
     pdf: bytes
     refused: list[str]
 
 
 class LaidOut(NamedTuple):
-    """Pages ready to be written, and the addresses that were refused while they were laid out."""
+    """Laid-out pages that are ready to be written as a PDF, and the URLs that were blocked during layout."""
 
     document: Document
     refused: list[str]
 
 
 class _Tools(threading.local):
-    """Parsed style sheets and font configuration: costly, and never shared between threads."""
+    """A per-thread cache of the parsed style sheets and font configuration, which are costly to build."""
 
     def __init__(self) -> None:
         from weasyprint import CSS
@@ -66,7 +66,7 @@ class _Tools(threading.local):
 
 @cache
 def _tools() -> _Tools:
-    steps = logging.getLogger("weasyprint.progress")  # its only word of how far a layout is
+    steps = logging.getLogger("weasyprint.progress")  # WeasyPrint reports its progress only to this logger
     steps.setLevel(logging.INFO)
     steps.addFilter(_report_page)
     return _Tools()
@@ -79,26 +79,27 @@ def _report_page(step: logging.LogRecord) -> bool:
 
 
 def fonts() -> FontConfiguration:
-    """This thread's font configuration, for pages that are no sheets (stamps)."""
+    """Return this thread's font configuration, for rendering pages other than sheets, such as stamps."""
     return _tools().fonts
 
 
 def static_root() -> Path:
-    """The one folder that a print may read."""
+    """Return the static folder, the only one that PDF rendering may read."""
     return Path(settings.BASE_DIR) / "static"
 
 
 def render(fragments: Sequence[str], *, title: str, pictures: Pictures = None) -> bytes:
-    """The PDF (PDF/A-2a, PDF/UA-1, bookmarked) of finished sheet fragments, each starting on a new page.
+    """Render HTML fragments as a bookmarked PDF (PDF/A-2a, PDF/UA-1), each fragment starting on a new page.
 
-    `fragments` come from sheets.render_fragment, so their texts are escaped already. Equal input gives equal bytes.
-    `pictures` are what `attachment:<digest>` in them stands for. Author, day and page numbers: printing.imprint.
+    `fragments` come from `sheets.render_fragment`, so they are already escaped. `pictures` supplies the images for
+    their `attachment:<digest>` URLs. The author, date and page numbering come from `printing.document_info`. The same
+    input gives the same bytes.
     """
     return printed(document(fragments, title, document_info.current()), pictures)
 
 
 def printed(html: str, pictures: Pictures = None) -> bytes:
-    """The PDF of a whole `document`; the log hears of addresses that were refused."""
+    """Render a complete HTML document as a PDF, and log any URLs that were blocked."""
     made = write(html, pictures)
     if made.refused:
         logger.error("refused while printing: %s", made.refused)
@@ -106,38 +107,41 @@ def printed(html: str, pictures: Pictures = None) -> bytes:
 
 
 def write(html: str, pictures: Pictures = None) -> Printed:
-    """The PDF of a whole `document`.
+    """Render a complete HTML document, and return the PDF with the URLs that were blocked.
 
-    Asks nothing of Django but its settings, so that a process without applications and database can do it.
+    This needs only Django's settings, so it can run in a process without apps or a database.
     """
     laid_out = _laid_out(html, pictures=pictures)
     return Printed(written(laid_out.document), laid_out.refused)
 
 
 def written(pages: Document) -> bytes:
-    """Laid-out pages as a tagged PDF that claims the standards it meets."""
+    """Return laid-out pages as a tagged PDF whose metadata declares the standards that it meets."""
     from nerima_core.printing import pdf_tags
 
     pages.metadata.generator = document_info.PROGRAM
-    # An identifier has every object written twice. A part needs none, since the whole gets its own.
+    # Adding an identifier serializes every object twice. A part needs none, since the merged PDF gets its own.
     is_whole = pages.metadata.created is not None
     return pages.write_pdf(pdf_variant=VARIANT, pdf_identifier=is_whole, finisher=pdf_tags.finish)
 
 
 def lay_out(fragments: Sequence[str], *, title: str, more_css: str = "") -> LaidOut:
-    """The pages of finished fragments before they are written; `more_css` comes after the sheets of all prints."""
+    """Lay out HTML fragments as pages without writing a PDF. `more_css` is applied after the standard style sheets."""
     return _laid_out(document(fragments, title), more_css=more_css)
 
 
 def warm_up() -> None:
-    """Print one empty sheet, so that a worker's first form is as quick as its second (hides about 0.4 s)."""
+    """Render an empty sheet, so that a worker's first real PDF is not slower than later ones (by about 0.4 s)."""
     glyphs.missing("様式")  # reads the fonts' tables
     render(['<article class="sheet"><h1 class="sheet-title">様式</h1></article>'], title="様式")
 
 
 def document(fragments: Sequence[str], title: str, about: document_info.Imprint | None = None) -> str:
-    """The whole HTML of finished fragments, each of which starts on a new page; without `about` a part of a PDF."""
-    # U+FF5E may start a line in Pango, U+301C may not; they look alike, and only this copy for the paper changes.
+    """Wrap HTML fragments in a complete HTML document, each starting on a new page.
+
+    Omit `about` for a document that will be merged into a larger PDF.
+    """
+    # Pango may start a line with U+FF5E but not with U+301C. They look alike, so swap them in the printed copy only.
     html = title_wrapping.held_together(glyphs.without_invisible("\n".join(fragments)).replace("～", "〜"))
     body = mark_safe(glyphs.with_variant_fonts(html))  # noqa: S308
     return render_to_string("printing/document.html", {"title": title, "about": about, "body": body})

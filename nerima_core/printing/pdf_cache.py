@@ -1,6 +1,6 @@
-"""印刷のひかえ: the PDF of a fragment that was printed before with the same styles; equal input gives equal bytes.
+"""Caches rendered PDFs by their content and styles, since the same input always gives the same bytes.
 
-A changed 資料 then costs one print, not that of the whole packet.
+Changing one meeting paper then re-renders only that paper and not the whole packet.
 """
 
 import os
@@ -26,7 +26,10 @@ CACHE = "prints"
 
 @dataclass
 class FolderCache:
-    """Prints that are kept without a limit of age or number; with the keys that were asked for, and those made anew."""
+    """A folder of cached PDFs without an age or size limit.
+
+    It tracks the keys requested (`used`) and written (`printed`).
+    """
 
     path: Path
     used: set[str] = field(default_factory=set)
@@ -38,7 +41,10 @@ _folder: ContextVar[FolderCache | None] = ContextVar("print_folder", default=Non
 
 @contextmanager
 def in_folder(path: Path) -> Iterator[FolderCache]:
-    """For work that prints much the same each time: the folder ends up with exactly the prints that the block used."""
+    """Cache PDFs in `path` during the block, then delete the files that the block did not use.
+
+    This suits work that renders mostly the same PDFs on every run.
+    """
     path.mkdir(mode=0o700, parents=True, exist_ok=True)
     with _folder.set(folder := FolderCache(path)):
         yield folder
@@ -47,21 +53,31 @@ def in_folder(path: Path) -> Iterator[FolderCache]:
 
 
 def render(fragments: Sequence[str], *, title: str, pictures: pdf.Pictures = None) -> bytes:
-    """A part of a packet, from the cache where it is there: its day and its page numbers are those of the whole."""
+    """Return the PDF of HTML fragments for use as part of a packet, from the cache if possible.
+
+    It has no date or page numbers, because the packet supplies them.
+    """
     html = pdf.document(fragments, title)
     return _kept(key_of_document(html, pictures), lambda: pdf.printed(html, pictures))
 
 
 def once(texts: Iterable[str], made: Callable[[], bytes]) -> bytes:
-    """The PDF that `made` makes of nothing but `texts`, imprint and styles; from the cache where it is there."""
+    """Return a cached PDF, calling `made` to create it on a cache miss.
+
+    The PDF must depend only on `texts`, the current document info and the style sheets, which form the cache key.
+    """
     about = document_info.current()
-    # In a folder a PDF keeps the day of its first print, or each day would print everything again.
+    # In a cache folder a PDF keeps the date of its first render. Otherwise everything would be rendered again daily.
     mark = (about.author, about.numbers_pages) if _folder.get() else about
     return _kept(key_of([repr(mark), *texts]), made)
 
 
 def once_as_file(texts: Iterable[str], write: Callable[[IO[bytes]], None]) -> IO[bytes]:
-    """Do as `once` for a PDF that is too large for memory, inside `in_folder`. The caller closes the file."""
+    """Return an open file with a cached PDF that is too large for memory, calling `write` to create it on a cache miss.
+
+    Use it only inside `in_folder`. The key is made of `texts`, the author and the style sheets. The caller closes the
+    file.
+    """
     folder = _folder.get()
     if folder is None:
         raise LookupError("no folder for prints")
@@ -76,7 +92,7 @@ def once_as_file(texts: Iterable[str], write: Callable[[IO[bytes]], None]) -> IO
 
 
 def key_of(texts: Iterable[str]) -> str:
-    """Under which name the print of nothing but `texts` and the styles is kept."""
+    """Return the cache key of a PDF that depends only on `texts` and the style sheets."""
     digest = sha256(_of_the_styles())
     for text in texts:
         digest.update(text.encode())
@@ -85,12 +101,12 @@ def key_of(texts: Iterable[str]) -> str:
 
 
 def key_of_document(html: str, pictures: pdf.Pictures) -> str:
-    """The same of what `pdf.write` makes."""
+    """Return the cache key of the PDF that `pdf.write` renders from `html` and `pictures`."""
     return key_of((pdf.VARIANT, html, *sorted(pictures or ())))
 
 
 def find(key: str) -> bytes | None:
-    """What was kept under `key`, if it is still there."""
+    """Return the cached PDF for `key`, or None."""
     if folder := _folder.get():
         folder.used.add(key)
         with suppress(FileNotFoundError):
@@ -100,30 +116,32 @@ def find(key: str) -> bytes | None:
 
 
 def keep(key: str, content: bytes) -> None:
-    """Have `content` found under `key`."""
-    with suppress(OSError):  # of a full disk only the next print hears, by taking as long again
+    """Store a PDF in the cache under `key`, ignoring file system errors."""
+    with suppress(OSError):  # a full disk only means that the PDF is rendered again next time
         if folder := _folder.get():
             folder.printed.add(key)
             with temp_files.whole_file(folder.path / key) as file:
                 file.write(content)
         else:
             caches[CACHE].set(key, content)
-            # The folder was just written to, so its time is the present by the clock that dates the files.
+            # The folder was just written to, so its mtime is the current time by the clock that dates the files.
             written_at = os.stat(cast("dict[str, Any]", settings.CACHES[CACHE])["LOCATION"]).st_mtime
             tidy(datetime.fromtimestamp(written_at, UTC))
 
 
 def tidy(now: datetime) -> None:
-    """片付け: remove what this host has kept for its time; Django does so only for what is asked for again."""
+    """Delete this host's expired PDF cache files. Django removes an expired entry only when it is requested again."""
     kept = cast("dict[str, Any]", settings.CACHES[CACHE])
-    with suppress(FileNotFoundError):  # another process is at it, or nothing was printed yet
+    with suppress(FileNotFoundError):  # another process is deleting too, or nothing is cached yet
         for file in os.scandir(kept["LOCATION"]):
             if os.stat(file).st_mtime < now.timestamp() - kept["TIMEOUT"]:
                 os.remove(file)
 
 
 def write(document: str, styles: str) -> bytes:
-    """The PDF of a whole HTML `document` under `styles` alone; from the cache where it is there."""
+    """Render a complete HTML `document` with only the CSS in `styles`, and return the PDF, from the
+    cache if possible.
+    """
     import weasyprint
 
     from nerima_core.printing.fetcher import StaticOnly

@@ -1,4 +1,4 @@
-"""一つのPDFに: own sheets and PDFs from elsewhere, one after the other, each findable."""
+"""Concatenates the application's own sheets and uploaded PDFs into one PDF, with a bookmark for each."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -12,7 +12,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class PdfPart:
-    """One PDF of the whole: bookmark, content, prefix of its page labels (「添付1-」), whether others made it."""
+    """One PDF to be merged into a larger one, with its bookmark.
+
+    `prefix` starts its page labels (「添付1-」). `is_foreign` marks a PDF that this application did not render.
+    """
 
     bookmark: str
     content: bytes | Order
@@ -21,11 +24,11 @@ class PdfPart:
 
     @property
     def pdf(self) -> bytes:
-        """Its content; waits for what a press is still at work on."""
+        """The part's PDF bytes. Blocks if the render pool is still working on them."""
         return self.content if isinstance(self.content, bytes) else self.content.result()
 
     def pages(self, *, is_stamped: bool = False) -> bytes:
-        """Return what goes into the whole: of a PDF from elsewhere, its pages as a reader shows them."""
+        """Return the PDF bytes to merge. An uploaded PDF is first flattened to the pages that a viewer shows."""
         from nerima_core.printing.uploads.pages import for_packet
 
         if self.is_foreign:
@@ -34,9 +37,10 @@ class PdfPart:
 
 
 def join(parts: Sequence[PdfPart], *, title: str) -> bytes:
-    """`parts` in their order as one PDF; each keeps its pages, counted from 1, and has a bookmark.
+    """Return `parts` concatenated as one PDF, each with a bookmark and with page labels that start from 1.
 
-    What a PDF from elsewhere would do by itself stays behind. Equal parts give equal bytes. ValueError for none.
+    Active content of uploaded PDFs is dropped. The same parts give the same bytes. Raises ValueError if `parts` is
+    empty.
     """
     import pikepdf
 

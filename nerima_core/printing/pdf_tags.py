@@ -1,7 +1,7 @@
-"""タグの仕上げ: WeasyPrint's structure tree brought to what PDF/UA-1 asks, just before the PDF is written.
+"""Fixes WeasyPrint's structure tree to meet PDF/UA-1, just before the PDF is written.
 
-It is done here and not in the templates, because users write lists, tables and headings too. What cannot be mended
-(a picture without a description, a list item outside a list) costs the PDF its claim to PDF/UA.
+This is not done in the templates, because users write lists, tables and headings too. If something cannot be fixed,
+such as an image without alt text or a list item outside a list, the PDF does not declare PDF/UA conformance.
 """
 
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ Element = Any  # a pydyf.Dictionary of the type StructElem
 
 _HEADINGS = {b"/H%d" % level: level for level in range(1, 7)}
 _ROW_GROUPS = {b"/THead", b"/TBody", b"/TFoot"}
-# What alone may stand in an element (ISO 14289-1, 7.2), and where alone an element may stand.
+# The allowed children of each element (ISO 14289-1, 7.2), followed by the allowed parents.
 _CHILDREN = {
     b"/L": {b"/LI", b"/L", b"/Caption"},
     b"/LI": {b"/LBody", b"/Lbl"},
@@ -36,16 +36,19 @@ _PARENTS = {
     **{group: {b"/Table"} for group in _ROW_GROUPS},
 }
 _TAKES_STRAYS = {b"/L": b"/LI", b"/LI": b"/LBody"}
-# They say nothing, and are two thirds of the tree: a volume is joined much faster without them.
+# These tags have no meaning but make up two thirds of the tree. A volume merges much faster without them.
 _WRAPPERS = {b"/Span", b"/NonStruct"}
 
 
 def finish(document: Document, pdf: pydyf.PDF) -> None:
-    """WeasyPrint's `finisher`: mend the tags, and claim what the PDF then meets."""
+    """Fix the PDF's accessibility tags and declare the standards that it then meets.
+
+    This is WeasyPrint's `finisher`.
+    """
     about = document.metadata
     is_accessible = _Tree(pdf).mend() and bool(about.title)
     for destination in pdf.catalog.get("Names", {}).get("Dests", {}).get("Names", [])[1::2]:
-        destination.pop("SD", None)  # of PDF 2.0, and its element may have been unwrapped
+        destination.pop("SD", None)  # a PDF 2.0 key, whose element may have been unwrapped
     packet = xmp_metadata.metadata(
         Claims.ARCHIVAL | Claims.ACCESSIBLE if is_accessible else Claims.ARCHIVAL,
         title=about.title or "",
@@ -60,19 +63,19 @@ def _object(pdf: pydyf.PDF, reference: bytes) -> Any:
 
 
 class _Tree:
-    """One walk through the structure tree, in reading order."""
+    """Repairs a PDF's structure tree in one pass, in reading order."""
 
     def __init__(self, pdf: pydyf.PDF) -> None:
         self._pdf = pdf
         self._root = _object(pdf, pdf.catalog["StructTreeRoot"])
-        owners = _object(pdf, self._root["ParentTree"])["Nums"][1::2]  # those of links come after the pages'
-        self._owners = dict(zip(pdf.page_references, owners, strict=False))  # page → the element of each of its marks
+        owners = _object(pdf, self._root["ParentTree"])["Nums"][1::2]  # the pages' entries come before the links'
+        self._owners = dict(zip(pdf.page_references, owners, strict=False))  # page → the element for each MCID
         self._reached: set[int] = set()
         self._level = 0
         self._is_sound = True
 
     def mend(self) -> bool:
-        """Answers whether the tree meets PDF/UA afterwards."""
+        """Repair the structure tree, and return whether it then meets PDF/UA."""
         self._visit(self._children(self._root)[0], b"")
         for page, owners in self._owners.items():
             self._mark_margins(_object(self._pdf, page), owners)
@@ -84,10 +87,10 @@ class _Tree:
 
     def _visit(self, element: Element, parent: bytes) -> None:
         self._reached.add(element.number)
-        element.pop("ID", None)  # it would collide in a volume
+        element.pop("ID", None)  # IDs would collide when PDFs are merged
         tag = element["S"]
         if tag in _HEADINGS:
-            self._level = min(_HEADINGS[tag], self._level + 1)  # no level is skipped
+            self._level = min(_HEADINGS[tag], self._level + 1)  # heading levels must not skip
             element["S"] = b"/H%d" % self._level
         elif tag in _TAKES_STRAYS:
             self._take_in_strays(element)
@@ -102,13 +105,13 @@ class _Tree:
             self._visit(child, tag)
 
     def _unwrapped(self, element: Element, owner: Element) -> Iterator[int | bytes]:
-        """The marks and elements in `element` and in its wrappers, which belong to `owner` from now on."""
+        """Yield the children of `element` with wrapper elements flattened, and make `owner` their parent."""
         for kid in element["K"]:
             if isinstance(kid, int):
                 self._owners[element["Pg"]][kid] = owner.reference
             elif (child := _object(self._pdf, kid)).get("S") in _WRAPPERS:
                 yield from self._unwrapped(child, owner)
-                child.clear()  # objects cannot be taken out
+                child.clear()  # an object cannot be removed from the PDF, only emptied
                 continue
             elif "S" in child:
                 child["P"] = owner.reference
@@ -123,7 +126,11 @@ class _Tree:
         return element
 
     def _take_in_strays(self, element: Element) -> None:
-        """Text between the items of a list, such as the blank where a line of them may break, joins the one before."""
+        """Move content that is not allowed directly in a list or list item into the preceding item or body, or a new
+        one.
+
+        An example is the space between inline list items at which the line may break.
+        """
         allowed, tag = _CHILDREN[element["S"]], _TAKES_STRAYS[element["S"]]
         children, last = self._children(element), None
         if all(child["S"] in allowed for child in children):
@@ -140,7 +147,7 @@ class _Tree:
             child["P"] = last.reference
 
     def _mend_table(self, table: Element) -> None:
-        """Give each header its scope, and each row as many cells as the widest has."""
+        """Set the scope of each header cell, and pad each row with empty cells to the width of the widest."""
         parts = [self._children(one) if one["S"] in _ROW_GROUPS else [one] for one in self._children(table)]
         rows = [row for part in parts for row in part if row["S"] == b"/TR"]
         widths = [0] * len(rows)
@@ -150,7 +157,7 @@ class _Tree:
             scope = "/Column" if in_head or (at == 0 and all(cell["S"] == b"/TH" for cell in cells)) else "/Row"
             for cell in cells:
                 attributes = cell["A"]
-                attributes.pop("Headers", None)  # WeasyPrint's links from cells to headers miss some
+                attributes.pop("Headers", None)  # WeasyPrint's cell-to-header links are incomplete
                 if cell["S"] == b"/TH":
                     attributes["Scope"] = scope
                 if "RowSpan" in attributes:  # the rest of the rows may be on the next page
@@ -163,7 +170,10 @@ class _Tree:
                 self._add(b"/TD", row)
 
     def _mark_margins(self, page: Any, owners: list[Any]) -> None:
-        """WeasyPrint marks what stands in a page's margins as content, but leaves it out of the tree: an artifact."""
+        """Mark a page's margin content as artifacts.
+
+        WeasyPrint tags it as content but leaves it out of the structure tree.
+        """
         loose = {mark for mark, owner in enumerate(owners) if _object(self._pdf, owner).number not in self._reached}
         if not loose:
             return

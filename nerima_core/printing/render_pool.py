@@ -1,7 +1,7 @@
-"""印刷機: documents laid out by as many processes as the machine has processors, for volumes of hundreds of sheets.
+"""Renders PDFs in parallel, with one process per CPU, for volumes of hundreds of sheets.
 
-A child gets finished HTML and gives back a PDF. It knows neither the applications nor the database, so there is no
-connection to share, and one that dies takes nothing with it but what it was laying out.
+A child process receives finished HTML and returns a PDF. It uses neither the Django apps nor the database, so there is
+no connection to share, and its death loses only the renders in progress.
 """
 
 import logging
@@ -20,31 +20,34 @@ from nerima_core.printing import pdf, pdf_cache
 logger = logging.getLogger("printing.press")
 
 PROCESSES = len(os.sched_getaffinity(0))
-LIFE = 20  # documents for each child; then others take their places, and what WeasyPrint has kept is given back
-NICE = 10  # whoever waits for a page goes first
+LIFE = 20  # documents per child before the pool is replaced, which frees the memory that WeasyPrint retains
+NICE = 10  # low priority, so that web requests go first
 
 
 class _Document(NamedTuple):
-    """What `pdf.write` is called with."""
+    """The arguments for `pdf.write`."""
 
     html: str
     pictures: pdf.Pictures
 
 
 class Order:
-    """注文: one document that was given to a press."""
+    """A handle for the PDF of one document that was submitted to the render pool."""
 
     def __init__(self, key: str, document: _Document, made: bytes | Future[pdf.Printed]) -> None:
         self._key, self._document, self._made = key, document, made
 
     def result(self) -> bytes:
-        """The PDF, once it is there. Raises BrokenProcessPool where no process survives it, and as laying out does."""
+        """Wait for the PDF, cache it and return it.
+
+        Rendering errors propagate. Raises BrokenProcessPool if the document also kills the process that retries it.
+        """
         if isinstance(self._made, bytes):
             return self._made
         try:
             printed = self._made.result()
         except BrokenProcessPool:
-            # With one child all that was under way has fallen. Alone, a document shows whether it was the cause.
+            # One dead child fails all pending jobs. Retrying this document alone shows whether it was the cause.
             with _children(1) as own:
                 printed = own.submit(_write, self._document).result()
         if printed.refused:
@@ -55,7 +58,10 @@ class Order:
 
 
 class Press:
-    """印刷機, for the length of a `with` block; its children are there from the first document that nobody has kept."""
+    """A context manager for a pool of processes that render PDFs.
+
+    They start with the first document that is not cached.
+    """
 
     def __init__(self, processes: int | None = None) -> None:
         self._processes = processes or PROCESSES
@@ -69,13 +75,18 @@ class Press:
         self._children.shutdown(cancel_futures=True)
 
     def order(self, html: str, *, pictures: pdf.Pictures = None) -> Order:
-        """Have a whole document printed, or taken from what was printed before."""
+        """Submit a complete HTML document for rendering, unless its PDF is cached, and return a handle
+        for the result.
+        """
         document = _Document(html, pictures)
         key = pdf_cache.key_of_document(*document)
         return Order(key, document, pdf_cache.find(key) or self._begun(document))
 
     def render(self, fragments: Sequence[str], *, title: str, pictures: pdf.Pictures = None) -> Order:
-        """As `printing.pdf_cache.render`, of which it takes the place where many parts are made."""
+        """Submit HTML fragments for rendering as part of a packet, and return a handle for the PDF.
+
+        This is the parallel version of `printing.pdf_cache.render`.
+        """
         return self.order(pdf.document(fragments, title), pictures=pictures)
 
     def _begun(self, document: _Document) -> Future[pdf.Printed]:
@@ -90,21 +101,21 @@ class Press:
             return self._children.submit(_write, document)
 
     def _renew(self) -> None:
-        """Other children; the old ones finish what they have."""
+        """Replace the process pool with a new one. The old processes finish their pending jobs."""
         self._children.shutdown(wait=False)
         self._children = _children(self._processes)
         self._given = 0
 
 
 def _children(count: int) -> ProcessPoolExecutor:
-    """Children of a server of their own: the worker itself has threads and connections that no fork should copy."""
+    """Create a process pool that uses a fork server, so that the worker's threads and connections are not copied."""
     context = multiprocessing.get_context("forkserver")
     context.set_forkserver_preload([__name__, "weasyprint"])
     return ProcessPoolExecutor(count, mp_context=context, initializer=_begin)
 
 
 def _begin() -> None:
-    """In a child: let pages go first, leave Ctrl-C to the worker, and end with it when it was killed."""
+    """Initialize a child process: lower its priority, ignore Ctrl-C, and make it exit when its parent dies."""
     os.nice(NICE)
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     threading.Thread(target=_end_with_parent, daemon=True).start()

@@ -1,4 +1,4 @@
-"""この画面の様式: the layouts that a request has read, whichever view did so."""
+"""Tracks the layouts that the current HTTP request has read, so that an exception can be traced to a broken one."""
 
 from contextlib import AbstractContextManager
 from contextvars import ContextVar
@@ -13,24 +13,24 @@ _read: ContextVar[list[SheetLayout] | None] = ContextVar("layouts_in_use", defau
 
 
 def note_read(layout: SheetLayout) -> None:
-    """The request has read this version."""
+    """Record that the current request has read this layout version."""
     if (read := _read.get()) is not None and layout not in read:
         read.append(layout)
 
 
 def refusal_of(layout: Layout) -> BrokenLayout | None:
-    """Why this layout cannot be printed; None where it can."""
+    """Return a BrokenLayout exception for the layout's first error, or None if the layout can be printed."""
     problems = in_words(layout, faults_of(layout))
     return BrokenLayout(name_of(layout["code"], layout["title"]), problems[0]) if problems else None
 
 
 def watch_layouts() -> AbstractContextManager[object]:
-    """Note the layouts that are read inside."""
+    """Return a context manager that records which layouts are read inside it."""
     return _read.set([])
 
 
 def broken_layout_behind(exception: Exception) -> BrokenLayout | None:
-    """Return the refusal of the layout whose stored wording explains `exception`, if one was read."""
+    """Return a BrokenLayout if an invalid layout that this request read can explain `exception`, otherwise None."""
     if isinstance(exception, WORDING_ERRORS):
         for layout in _read.get() or ():
             if refusal := refusal_of(layout.as_mapping()):

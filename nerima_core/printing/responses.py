@@ -1,4 +1,4 @@
-"""様式の印刷のこたえ: the PDF, or the question about characters that have no shape in the fonts."""
+"""Builds the HTTP response for printing: the PDF, or a confirmation page about characters that the fonts lack."""
 
 from collections.abc import Callable
 from typing import Any
@@ -14,9 +14,11 @@ from nerima_core.printing.errors import MissingGlyphs
 def pdf_response(
     request: HttpRequest, printed: Callable[[bool], bytes], *, name: str, record: Any, back: str
 ) -> HttpResponse:
-    """The PDF that `printed` makes, told whether 〓 may stand for what has no shape; asked first (422) when it has to.
+    """Return the PDF from `printed(allow_missing)` as a response, or a 422 page asking whether 〓 may replace missing
+    glyphs.
 
-    `name` is the file's, without its ending; `record` what is printed, in words; `back` the page that led here.
+    `name` is the file name without its extension, `record` describes what is printed, and `back` is the URL to return
+    to.
     """
     try:
         pdf = printed(request.GET.get("allow_missing") == "1")

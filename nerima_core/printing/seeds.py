@@ -1,4 +1,4 @@
-"""様式の初期値: the default layouts, as data under fixtures/layouts/."""
+"""Reads the default layouts (様式の初期値), called seeds, from fixtures/layouts/."""
 
 import json
 from datetime import date
@@ -9,11 +9,11 @@ from typing import Any
 
 from django.conf import settings
 
-OWN_LETTER = "letter-own"  # the pattern; the office's own letters are letter-own-1, letter-own-2, …
+OWN_LETTER = "letter-own"  # the template for the office's custom letters: letter-own-1, letter-own-2, …
 
 
 def read_seeds() -> list[dict[str, Any]]:
-    """Every seed layout, dates as date or None; keys are the fields of SheetLayout."""
+    """Return all default layouts as dicts of SheetLayout fields. `valid_from` and `valid_to` are dates or None."""
     files = sorted((Path(settings.BASE_DIR) / "fixtures" / "layouts").glob("*.json"))
     seeds = [seed for file in files for seed in json.loads(file.read_text())]
     for seed in seeds:
@@ -24,12 +24,12 @@ def read_seeds() -> list[dict[str, Any]]:
 
 
 def is_own_letter(code: str) -> bool:
-    """Whether the office has added this layout."""
+    """Return whether `code` identifies a custom letter layout that the office added."""
     return code.startswith(f"{OWN_LETTER}-")
 
 
 def seeds_of(code: str) -> list[dict[str, Any]]:
-    """The seeds of one layout, the latest first. They are shared: read only."""
+    """Return the default versions of one layout, newest first. They are cached and must not be modified."""
     return _by_code().get(OWN_LETTER if is_own_letter(code) else code, [])
 
 

@@ -1,4 +1,7 @@
-"""様式の登録簿: the sheets that the applications above can print. They register in their AppConfig.ready."""
+"""The entry point for printable sheets (様式): registering them, choosing a layout and rendering HTML.
+
+Apps register their sheets in `AppConfig.ready`.
+"""
 
 from collections.abc import Mapping
 from datetime import date
@@ -35,9 +38,9 @@ __all__ = [
 def render_fragment(
     sheet: Sheet, values: Values, layout: Layout | SheetLayout, baseline: Values | None = None, *, standing: str = ""
 ) -> SafeString:
-    """The sheet as HTML, the same for screen, preview, comparison and paper; what differs from `baseline` is marked.
+    """Render a sheet as HTML for both screen and print, marking what differs from `baseline`.
 
-    Raises BrokenLayout for a stored wording that cannot be filled.
+    Raises BrokenLayout if the layout's wording has an error.
     """
     if isinstance(layout, SheetLayout):
         request_layouts.note_read(layout)
@@ -52,7 +55,7 @@ def render_fragment(
 
 
 class Layouts:
-    """様式の版 of one sheet, read once for any number of rows."""
+    """All layout versions (様式の版) of one sheet, loaded once to choose the layout for many rows."""
 
     def __init__(self, sheet: Sheet) -> None:
         self._sheet = sheet
@@ -61,7 +64,7 @@ class Layouts:
         self._past = cache(issued_layouts.Past)
 
     def of(self, row: Any, *, today: date) -> SheetLayout:
-        """As `layout_for`, without a statement for each row."""
+        """Return the layout for `row`, as `layout_for` does but without a query per row. Raises NoLayout."""
         day, issued = self._sheet.form_date(row) or today, self._sheet.issued
         # Periods of one sheet never overlap (SheetLayout.clean), so at most one is found.
         layout = next((one for one in self._all if one.holds_on(day)), None)
@@ -75,9 +78,9 @@ class Layouts:
 
 
 def layout_for(sheet: Sheet, row: Any, *, today: date) -> SheetLayout:
-    """The layout in use on the form's day; a form without one (a draft) uses today's. NoLayout when there is none.
+    """Return the layout in force on the row's form date, or on `today` for a draft. Raises NoLayout if there is none.
 
-    For a paper that has gone out, the layout as it was stored then.
+    For an issued document, return the layout as it was stored at the time of issue.
     """
     day = sheet.form_date(row) or today
     code = sheet.layout_code(row) if sheet.layout_code else sheet.code
@@ -94,6 +97,6 @@ def layout_for(sheet: Sheet, row: Any, *, today: date) -> SheetLayout:
 
 @request_cached
 def layout_on(code: str, day: date) -> SheetLayout | None:
-    """As it is stored now."""
+    """Return the currently stored version of the layout `code` that is in force on `day`, or None."""
     layout: SheetLayout | None = SheetLayout.objects.as_of(day).filter(code=code).order_by("valid_from").last()
     return layout

@@ -1,4 +1,4 @@
-"""スタンプ: short words laid over finished pages, the right way up however a page is turned. Loads pikepdf."""
+"""Stamps short texts onto finished PDF pages, upright however a page is rotated. Importing it loads pikepdf."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from io import BytesIO
@@ -8,9 +8,9 @@ from django.utils.html import escape
 
 from nerima_core.printing import glyphs, pdf_cache
 
-Words = Mapping[str, str]  # place on the page → what is written there; empty: nothing
+Words = Mapping[str, str]  # position on the page → text; an empty text is skipped
 
-STRETCH = 100  # pages: one document of all of a long volume would take the memory that its chunks save
+STRETCH = 100  # pages per batch, which limits the memory needed for a long volume
 _STYLE = """
 @page { margin: 0 } body { margin: 0 }
 .stamp { position: relative; break-after: page; overflow: hidden }
@@ -28,7 +28,10 @@ _STYLE = """
 
 
 def stamp(pages: Sequence[pikepdf.Page], words: Sequence[Words]) -> None:
-    """Write on each of `pages` its own of `words`. Equal words on pages of equal size give equal bytes."""
+    """Stamp each page with the corresponding entry of `words`, a dict from position to text.
+
+    The same texts on pages of the same size give the same bytes.
+    """
     for begin in range(0, len(pages), STRETCH):
         stretch = pages[begin : begin + STRETCH]
         with pikepdf.open(BytesIO(_stamps(stretch, words[begin : begin + STRETCH]))) as stamps:
@@ -37,10 +40,10 @@ def stamp(pages: Sequence[pikepdf.Page], words: Sequence[Words]) -> None:
 
 
 def _press(page: pikepdf.Page, made: pikepdf.Page, name: str) -> None:
-    """Lay a stamp over the page.
+    """Draw the stamp `made` over `page`, as a resource called `name`.
 
-    As `Page.add_overlay` does it, but under a name that we give: a random one would make equal packets unequal. Pages
-    from elsewhere often share their resources, so that each stamp needs a name of its own.
+    `Page.add_overlay` would choose a random name, so identical packets would differ. Pages of uploaded PDFs often share
+    their resources, so each stamp needs a unique name.
     """
     placed = page.add_resource(made.as_form_xobject(), pikepdf.Name.XObject, pikepdf.Name(name))
     drawn = page.calc_form_xobject_placement(
@@ -55,12 +58,12 @@ def _stamps(pages: Sequence[pikepdf.Page], words: Sequence[Words]) -> bytes:
     sizes = [_size(page) for page in pages]
     rules = "".join(_size_rule(width, height) for width, height in sorted(set(sizes)))
     body = "".join(_stamp(size, one) for size, one in zip(sizes, words, strict=True))
-    # Kept as a part is: they are the dearest of a packet whose papers are all there, and change with the pages alone.
+    # Cached, because stamps are the costliest step once a packet's papers are cached, and change only with the pages.
     return pdf_cache.write(f"<!doctype html><html lang='ja'><body>{body}</body></html>", _STYLE + rules)
 
 
 def _size(page: pikepdf.Page) -> tuple[float, float]:
-    """Width and height as a reader sees them."""
+    """Return the page's visible width and height in points, allowing for its rotation."""
     left, lower, right, upper = (float(edge) for edge in page.cropbox)
     size = round(right - left, 1), round(upper - lower, 1)
     return (size[1], size[0]) if int(page.obj.get("/Rotate", 0)) % 180 else size

@@ -7,7 +7,10 @@ from nerima_core.history.versions import VersionModel
 
 
 def mark(version: VersionModel, day: date, state: str) -> str:
-    """Empty for a version that is in force on `day`. `state` says why one has no day in force at all."""
+    """Return the "not in force" mark for a version's printed sheet, or "" if the version is in force on `day`.
+
+    `state` is the reason shown for a version that has no period in force at all.
+    """
     if call_off := version.call_off:
         state = call_off.label
     if version.valid_from is None or version.valid_from == version.valid_to:

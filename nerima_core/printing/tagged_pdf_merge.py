@@ -1,7 +1,7 @@
-"""PDFの連結: pages of several PDFs as one, in which our own keep their tags.
+"""Merges PDFs while preserving the accessibility tags of those that this application rendered.
 
-The whole claims a standard only when every part does. Of a PDF from elsewhere nothing is known, so with one among the
-parts the whole claims nothing. It loads pikepdf, so import it inside a function.
+The result declares a standard only if every part does, so it declares none if any part is an uploaded PDF. This module
+loads pikepdf, so import it inside a function.
 """
 
 from io import BytesIO
@@ -13,7 +13,7 @@ from nerima_core.printing.xmp_metadata import Claims
 
 
 class Gatherer:
-    """Appends PDFs to the empty `pdf`, and writes it."""
+    """Merges PDFs into the initially empty `pdf`, preserving accessibility tags, and writes the result."""
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:
         self._pdf = pdf
@@ -22,10 +22,10 @@ class Gatherer:
         self._document = pdf.make_indirect(
             pikepdf.Dictionary(Type=pikepdf.Name.StructElem, S=pikepdf.Name.Document, P=self._root, K=[])
         )
-        self._owners: list[pikepdf.Object] = []  # of each page and each link, the elements that it belongs to
+        self._owners: list[pikepdf.Object] = []  # the structure elements of each page and each link
 
     def append(self, content: bytes, *, is_foreign: bool = False) -> range:
-        """Answers the places of its pages. A PDF from elsewhere must come through `Part.pages`."""
+        """Append a PDF and return the range of its page indexes. An uploaded PDF must come from `PdfPart.pages`."""
         first = len(self._pdf.pages)
         with pikepdf.open(BytesIO(content)) as source:
             self._pdf.pages.extend(source.pages)
@@ -40,7 +40,7 @@ class Gatherer:
         return range(first, first + len(pages))
 
     def write(self, title: str) -> bytes:
-        """The PDF with title, author, day and language. Equal parts give equal bytes."""
+        """Return the merged PDF with its title, author, date and language set. The same parts give the same bytes."""
         pdf = self._pdf
         if self._owners:
             numbers = [item for pair in enumerate(self._owners) for item in pair]
@@ -59,7 +59,10 @@ class Gatherer:
         return out.getvalue()
 
     def _take_tags(self, source: pikepdf.Pdf, pages: list[pikepdf.Dictionary]) -> None:
-        """Its document becomes a part of ours. After its pages, so that the copied tags point at the copied pages."""
+        """Copy the structure tree of `source` into the merged PDF as a Part element.
+
+        Call this after copying the pages, so that the copied tags point to the copied pages.
+        """
         tree = self._pdf.copy_foreign(source.Root.StructTreeRoot)
         part = tree.K[0]
         part.S, part.P = pikepdf.Name.Part, self._document
@@ -71,7 +74,7 @@ class Gatherer:
 
 
 def describe(pdf: pikepdf.Pdf, title: str, claimed: Claims) -> None:
-    """Give a joined PDF its title, author, day and language."""
+    """Set the title, author, date, language and declared standards of a merged PDF."""
     about = document_info.current()
     packet = xmp_metadata.metadata(claimed, title=title, author=about.author, created=about.created)
     pdf.Root.Metadata = pdf.make_stream(packet, Type=pikepdf.Name.Metadata, Subtype=pikepdf.Name.XML)
@@ -85,7 +88,7 @@ def describe(pdf: pikepdf.Pdf, title: str, claimed: Claims) -> None:
 
 
 def shift_owners(pages: list[pikepdf.Dictionary], before: int) -> None:
-    """Raise the numbers by which pages and their links find their tags, since `before` others now precede them."""
+    """Add the offset `before` to the StructParent numbers of the pages and their links, for use in a merged PDF."""
     for page in pages:
         page.StructParents = int(page.StructParents) + before
         for link in page.get("/Annots", pikepdf.Array()):
@@ -93,7 +96,7 @@ def shift_owners(pages: list[pikepdf.Dictionary], before: int) -> None:
 
 
 def _untag(page: pikepdf.Object) -> None:
-    """Take off the numbers by which it found its own tags: here they would be those of our pages."""
+    """Remove a page's StructParent numbers, which in the merged PDF would point to the tags of other pages."""
     resources = page.get("/Resources")
     drawn = resources.get("/XObject") if isinstance(resources, pikepdf.Dictionary) else None
     forms = [form for _, form in drawn.items()] if isinstance(drawn, pikepdf.Dictionary) else []

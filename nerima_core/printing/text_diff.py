@@ -1,9 +1,9 @@
-"""The one comparison of two texts, for sheets, papers and histories (domain.md §3.9).
+"""The text comparison used by sheets, meeting papers and history pages (domain.md §3.9).
 
-Lists are compared item by item, without their numbers; prose word by word inside the clause that changed. Whatever has
-moved is marked, except in one plain list. A date, a number with its counter or an address part is one word, so that no
-mark stands on a lone digit of 「令和4年6月」 or between a character and the sign that belongs to it.
-Words that were taken out leave no mark on paper.
+Lists are compared item by item, ignoring item numbers. Prose is compared word by word within the changed clause. Moved
+text is marked, except within a plain list. A date, a number with its counter or an address part counts as one word, so
+a mark never covers a single digit of 「令和4年6月」 or separates a character from its combining mark. Deleted words are
+not shown in print.
 """
 
 import re
@@ -23,7 +23,7 @@ from nerima_core.printing.text_structure import NUMBER, Group, Pair, shape
 
 
 class Run(NamedTuple):
-    """A piece of the new text, and whether it differs from the baseline. One that `is_gone` is of the baseline."""
+    """A segment of a text diff, and whether it differs from the baseline. If `is_gone`, it is only in the baseline."""
 
     text: str
     changed: bool
@@ -31,10 +31,10 @@ class Run(NamedTuple):
 
 
 _STOPS = r"、。，．・：；｜\s（）()〔〕「」『』【】［］＜＞"
-# The number of a list item is part of the separator: an item that moved gets another one, and is no new item.
+# An item number counts as part of the separator, so that a renumbered item is not seen as new.
 _NUMBERING = r"(?<=\n)(?:[（(][0-9０-９]{1,3}[)）]|[⑴-⒇①-⑳])"
 _COMBINING = "[\u0300-\u036f\u3099\u309a\u200d\ufe00-\ufe0f\U000e0100-\U000e01ef]"
-# A phrase and what stands behind it; both may be empty.
+# Matches a phrase and the separators after it. Either may be empty.
 _PHRASES = re.compile(f"([^{_STOPS}]*)((?:{_NUMBERING}|[{_STOPS}]{_COMBINING}*)*)")
 _SEPARATOR = re.compile(r"[\W_]+")
 _BRACKETS = dict(zip("（(〔「『【［＜", "）)〕」』】］＞", strict=True))
@@ -56,14 +56,14 @@ _WIDE_NUMBER = re.compile(r"[０-９][０-９，．－]{0,14}[０-９]")
 _CLAUSE_TO_SPLIT = 8  # a changed phrase longer than this is searched for the words that changed
 _BRIDGE = 2  # an unchanged word this short between two changed ones is marked with them
 _END = re.compile("[。\n]")
-_ITEM = 2  # in prose, a phrase this long that stood elsewhere in the baseline has moved
+_ITEM = 2  # in prose, the minimum length of a phrase that can count as moved
 _Key = tuple[Group, str]
-# Set while the packet of a meeting is reprinted that was held when moved phrases had no mark in any text.
+# Set while reprinting the packet of a meeting held under an earlier release, which did not mark moved phrases.
 IGNORES_MOVES: ContextVar[bool] = ContextVar("ignores_moves", default=False)
 
 
 def runs(text: str, baseline: str | None) -> list[Run]:
-    """`text` cut into changed and unchanged pieces; joined they are `text`. Without a baseline nothing is changed."""
+    """Split `text` into segments that are changed or unchanged from `baseline`. If it is None, nothing is changed."""
     if baseline is None or text == baseline:
         return [Run(text, False)] if text else []
     if not baseline.strip():
@@ -75,13 +75,16 @@ def runs(text: str, baseline: str | None) -> list[Run]:
 
 
 def compare(text: str, baseline: str) -> list[Run]:
-    """Return the pieces of `text`, and between them what is gone from `baseline`."""
+    """Return the diff of `text` against `baseline` as segments, including the deleted ones (`is_gone`)."""
     new, old = _cut_both(text, baseline)
     return [run for run in _compare_phrases(new, old, _is_list(text, baseline)) if run.text]
 
 
 def removed_items(text: str, baseline: str) -> list[str]:
-    """Return the items that a list has lost. Of prose, return what went without anything in its place."""
+    """Return the list items of `baseline` that `text` lacks.
+
+    For prose, return the passages deleted without replacement.
+    """
     pieces = compare(text, baseline)
     found = []
     for run, following in pairwise([*pieces, Run("", False)]):
@@ -91,7 +94,7 @@ def removed_items(text: str, baseline: str) -> list[str]:
 
 
 def added_items(text: str, baseline: str) -> list[str]:
-    """Return the items that a list has gained; of prose, nothing."""
+    """Return the list items of `text` that `baseline` lacks, or [] if the texts are prose."""
     return removed_items(baseline, text) if _is_list(text, baseline) else []
 
 
@@ -101,18 +104,20 @@ def _is_list(text: str, baseline: str) -> bool:
 
 
 def html(pieces: Sequence[Run]) -> SafeString:
-    """The pieces as markup: escaped, the changed ones in `<b class="chg">`, full-width numbers kept on one line."""
+    """Return diff segments as escaped HTML, with changes in `<b class="chg">` and full-width numbers
+    kept on one line.
+    """
     parts = (f'<b class="chg">{_escaped(run.text)}</b>' if run.changed else _escaped(run.text) for run in pieces)
     return mark_safe("".join(parts))  # noqa: S308  (every part is escaped just above)
 
 
 def _escaped(text: str) -> str:
-    # Between full-width digits a line may break, between half-width ones not.
+    # A line may break between full-width digits, unlike half-width ones.
     return _WIDE_NUMBER.sub(r'<span class="number">\g<0></span>', escape(text))
 
 
 def _cut(text: str, numbers: Sequence[tuple[int, int]] = ()) -> list[Pair]:
-    """The `numbers` of items join the separators before them."""
+    """Split `text` into (phrase, separator) pairs. The item numbers at the offsets `numbers` count as separators."""
     pairs: list[Pair] = []
     position = 0
     for start, end in [*numbers, (len(text), len(text))]:
@@ -125,7 +130,10 @@ def _cut(text: str, numbers: Sequence[tuple[int, int]] = ()) -> list[Pair]:
 
 
 def _cut_both(text: str, baseline: str) -> tuple[list[Pair], list[Pair]]:
-    """A list that has lost an item may keep its old numbers, which then match only as parts of their items."""
+    """Split both texts into (phrase, separator) pairs, with item numbers as separators or not, whichever matches best.
+
+    A list that lost an item may keep its old numbers, which then match only as part of their items.
+    """
 
     def distance(cuts: tuple[list[Pair], ...]) -> int:
         new, old = (Counter(phrase for phrase, _ in pairs if phrase) for pairs in cuts)
@@ -136,7 +144,10 @@ def _cut_both(text: str, baseline: str) -> tuple[list[Pair], list[Pair]]:
 
 
 def _compare_phrases(new: list[Pair], old: list[Pair], by_item: bool) -> list[Run]:
-    """Phrase by phrase. Only in a plain list does an item move without a mark."""
+    """Diff two texts phrase by phrase.
+
+    A moved phrase is marked, except in a plain list or if `IGNORES_MOVES` is set.
+    """
     ignores_order = IGNORES_MOVES.get() or (text_structure.is_plain_list(new) and text_structure.is_plain_list(old))
     new_keys = _keys(new, old, ignores_order)
     old_keys = _keys(old, new, ignores_order)
@@ -160,7 +171,7 @@ def _compare_phrases(new: list[Pair], old: list[Pair], by_item: bool) -> list[Ru
         if left and not here and pieces and shape(old[old_from - 1][1]) != shape(pieces[-1].text):
             pieces += _gone_from_end(left, old[old_from - 1][1], pieces.pop())
             continue
-        # Compared word by word with itself, a phrase that has moved would have no mark.
+        # A moved phrase would be left unmarked if it were compared word by word with itself.
         moved_here = moved & {phrase for _, (phrase, _) in here}
         clause, _ = _block([pair for pair in old[old_from:old_to] if pair[0] not in moved_here])
         pieces += _replaced(here, left, "" if by_item else clause)
@@ -168,7 +179,10 @@ def _compare_phrases(new: list[Pair], old: list[Pair], by_item: bool) -> list[Ru
 
 
 def _keys(pairs: list[Pair], other: list[Pair], ignores_order: bool) -> list[_Key]:
-    """Pair each phrase with its group. A heading that only one text has was reworded, and names no group."""
+    """Return a (group, phrase) comparison key for each phrase.
+
+    A heading that only one of the texts has is taken as reworded and does not define a group.
+    """
     shared = set(text_structure.headings(other))
     found = [heading if heading in shared else ("", "") for heading in text_structure.headings(pairs)]
     if not ignores_order:
@@ -177,7 +191,10 @@ def _keys(pairs: list[Pair], other: list[Pair], ignores_order: bool) -> list[_Ke
 
 
 def _kept(new: list[Pair], old: list[Pair], ignores_order: bool) -> Iterator[Run]:
-    """Yield phrases that both texts have in this order. One that is now in another line or sentence has changed."""
+    """Yield segments for the phrases that both texts have in the same order.
+
+    Unless `ignores_order` is set, a phrase that ended up in another line or sentence counts as changed.
+    """
     shift = 0
     for (phrase, separator), (_, former) in zip(new, old, strict=True):
         has_changed = bool(shift) and not ignores_order
@@ -191,13 +208,15 @@ def _kept(new: list[Pair], old: list[Pair], ignores_order: bool) -> Iterator[Run
 
 
 def _has_moved(key: _Key, elsewhere: Counter[_Key]) -> bool:
-    """Each phrase of `elsewhere` answers for one."""
+    """Return whether the phrase also occurs in `elsewhere`, and use up one of its occurrences there."""
     elsewhere[key] -= 1
     return elsewhere[key] >= 0
 
 
 def _gone_from_end(left: list[Pair], comma: str, closing: Run) -> list[Run]:
-    """The last items of a group went with the `comma` before them, and stood before the group's `closing`."""
+    """Return the segments for items deleted from the end of a group: the `comma` before them, the items, then
+    `closing`.
+    """
     text, end = _block([(phrase, NUMBER.sub("", separator)) for phrase, separator in left if phrase])
     return [
         Run(NUMBER.sub("", comma), False, is_gone=True),
@@ -208,9 +227,9 @@ def _gone_from_end(left: list[Pair], comma: str, closing: Run) -> list[Run]:
 
 
 def _replaced(here: list[tuple[bool, Pair]], left: list[Pair], clause: str) -> Iterator[Run]:
-    """The phrases of one changed place, each with whether it only moved here, and those that have `left` the text.
+    """Yield the segments for one changed place. `here` has its (only moved, phrase) pairs, `left` the deleted phrases.
 
-    A long new phrase is compared word by word with the `clause` that stood in its place.
+    A long new phrase is compared word by word with the `clause` that it replaces.
     """
     blocks = [(moved, *_block([pair for _, pair in run])) for moved, run in groupby(here, key=lambda item: item[0])]
     reworded = [text for moved, text, _ in blocks if clause and not moved and len(text) > _CLAUSE_TO_SPLIT]
@@ -227,23 +246,25 @@ def _replaced(here: list[tuple[bool, Pair]], left: list[Pair], clause: str) -> I
 
 
 def _block(pairs: list[tuple[str, str]]) -> tuple[str, str]:
-    """The text of some phrases, and apart from it the separators behind the last one."""
+    """Join the phrases, and return the text and the final separator separately."""
     end = pairs[-1][1] if pairs else ""
     text = "".join(phrase + separator for phrase, separator in pairs)
     return text.removesuffix(end), end
 
 
 def _compare_separators(new: list[tuple[str, str]], old: list[tuple[str, str]]) -> Iterator[Run]:
-    """For a text whose phrases all stand in the baseline: a separator that differs is marked with its phrase."""
+    """Yield segments that mark each phrase whose separator changed, for a text whose phrases are all in
+    the baseline.
+    """
     for at, (phrase, separator) in enumerate(new):
         same = len(new) != len(old) or separator == old[at][1]
         yield Run(phrase + separator, not same)
 
 
 def _compare_words(text: str, baseline: str) -> Iterator[Run]:
-    """Word by word, unless the two clauses have so little in common that single words would be matched by chance.
+    """Diff two clauses word by word, never marking their common start and end.
 
-    What both have at their start and at their end is common in any case.
+    If the rest has so little in common that words would match by chance, it is marked as a whole.
     """
     new, old = _WORDS.findall(text), _WORDS.findall(baseline)
     head = _common(new, old)
@@ -263,13 +284,13 @@ def _compare_words(text: str, baseline: str) -> Iterator[Run]:
 
 
 def _common(one: Sequence[str], other: Sequence[str]) -> int:
-    """How many words the two have in common at their start."""
+    """Return the number of words in the common prefix of two word sequences."""
     pairs = zip(one, other, strict=False)
     return next((at for at, (left, right) in enumerate(pairs) if left != right), min(len(one), len(other)))
 
 
 def _joined(pieces: Sequence[Run]) -> list[Run]:
-    """Neighbours of one kind become one piece."""
+    """Merge adjacent segments that are both changed or both unchanged, and drop empty ones."""
     joined: list[Run] = []
     for piece in (piece for piece in pieces if piece.text):
         if joined and joined[-1].changed == piece.changed:
@@ -279,7 +300,7 @@ def _joined(pieces: Sequence[Run]) -> list[Run]:
 
 
 def _bridged(pieces: Sequence[Run]) -> list[Run]:
-    """Short words between two changes are marked with them, so that one phrase carries one mark; separators are not."""
+    """Mark short words between two changes as changed too, so that a phrase has one mark. Separators stay unmarked."""
     last = len(pieces) - 1
     return [
         Run(run.text, run.changed or (0 < at < last and len(run.text) <= _BRIDGE and not _SEPARATOR.search(run.text)))
@@ -288,7 +309,7 @@ def _bridged(pieces: Sequence[Run]) -> list[Run]:
 
 
 def _trimmed(pieces: Sequence[Run]) -> list[Run]:
-    """Punctuation and blanks at the edges of a change lose the mark, unless the change is nothing else."""
+    """Unmark punctuation and spaces at the edges of each change, unless the change consists of nothing else."""
     trimmed: list[Run] = []
     for run in pieces:
         body = run.text.strip("、。，．・： \t\n　｜")
@@ -296,7 +317,7 @@ def _trimmed(pieces: Sequence[Run]) -> list[Run]:
             trimmed.append(run)
             continue
         start = run.text.index(body)
-        if start and re.match(_COMBINING, body):  # a sign stays with the stop that it stands on
+        if start and re.match(_COMBINING, body):  # keep a combining mark with its punctuation character
             start -= 1
             body = run.text[start] + body
         edges = (Run(run.text[:start], False), Run(body, True), Run(run.text[start + len(body) :], False))
@@ -305,7 +326,9 @@ def _trimmed(pieces: Sequence[Run]) -> list[Run]:
 
 
 def _with_their_brackets(pieces: Sequence[Run]) -> list[Run]:
-    """A bracket that opens in a change closes in it, and the other way round: 「母子保健に関する業務（0701-01）」."""
+    """Extend each change to an adjacent bracket whose partner is inside it, as in
+    「母子保健に関する業務（0701-01）」.
+    """
     done: list[Run] = []
     for run in pieces:
         close = _BRACKETS.get(_left_open(done[-1].text)) if done and done[-1].changed else None
@@ -321,7 +344,7 @@ def _with_their_brackets(pieces: Sequence[Run]) -> list[Run]:
 
 
 def _not_opened(text: str) -> str:
-    """What would open the first bracket that `text` closes without having opened it; empty for none."""
+    """Return the opening bracket for the first unmatched closing bracket in `text`, or ""."""
     opened: list[str] = []
     openers = {close: opener for opener, close in _BRACKETS.items()}
     for char in text:
@@ -333,7 +356,7 @@ def _not_opened(text: str) -> str:
 
 
 def _left_open(text: str) -> str:
-    """The last bracket that `text` opens and does not close; empty for none."""
+    """Return the last opening bracket in `text` that is not closed, or ""."""
     opened: list[str] = []
     for char in text:
         if char in _BRACKETS:
@@ -344,9 +367,9 @@ def _left_open(text: str) -> str:
 
 
 def _with_their_stops(pieces: Sequence[Run]) -> list[Run]:
-    """A sentence that is new from its first to its last character is marked with its full stop."""
+    """Extend the change mark to the full stop of each sentence that is entirely new."""
     done: list[Run] = []
-    at_start, new_so_far = True, False  # of the sentence that the last run belongs to
+    at_start, new_so_far = True, False  # state of the sentence that the previous run is in
     for run in pieces:
         if new_so_far and (stop := _STOP.match(run.text)):
             done.append(Run(stop[0], True))
@@ -358,6 +381,6 @@ def _with_their_stops(pieces: Sequence[Run]) -> list[Run]:
 
 
 def _by_line(pieces: Sequence[Run]) -> list[Run]:
-    """A mark ends with its line; the line ends themselves are not marked."""
+    """Split changed segments at line breaks, leaving the line breaks unmarked."""
     cut = [Run(part, run.changed and part != "\n") for run in pieces for part in re.split("(\n)", run.text)]
     return _joined(cut)

@@ -1,6 +1,6 @@
-"""Reads how a text is grouped, so that its comparison (`text_diff.py`) can tell a move from a change of order.
+"""Detects how a text is grouped, so that `text_diff.py` can tell a move between groups from a mere reordering.
 
-A wrong reading costs only a needless mark: outside a plain list, every word that moves is marked anyway.
+A wrong guess only causes a needless mark, because outside a plain list every moved word is marked anyway.
 """
 
 import re
@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-Pair = tuple[str, str]  # a phrase, and the separators behind it
+Pair = tuple[str, str]  # a phrase and the separators after it
 Group = tuple[str, ...]
 
 NUMBER = re.compile(r"[（(]?\d+[)）.．]?|[⑴-⒇①-⑳]")  # inside a separator
@@ -23,12 +23,12 @@ _HEADING = re.compile(r"\n\s*([【＜])$")
 
 
 def shape(separator: str) -> str:
-    """Return a separator without the next item's number, and without a blank or a line break behind a comma."""
+    """Return `separator` without the next item's number and without whitespace after a comma."""
     return _PADDING.sub("", separator)
 
 
 def is_plain_list(pairs: Sequence[Pair]) -> bool:
-    """Say whether the text is nothing but items of one rank, whose order means nothing."""
+    """Return whether the phrases form a flat list of items whose order has no meaning."""
     items = [(phrase, separator) for phrase, separator in pairs if phrase and not phrase.isdecimal()]
     phrases = [phrase for phrase, _ in items]
     separators = [separator for _, separator in items[:-1]]
@@ -42,13 +42,13 @@ def is_plain_list(pairs: Sequence[Pair]) -> bool:
     owned = [phrase for phrase in phrases if _OWNED.search(phrase)]
     if owned == phrases:
         return True
-    # In 「児童の氏名、住所、保護者の氏名」, 住所 is the child's.
+    # Order can matter: in 「児童の氏名、住所、保護者の氏名」, the address (住所) is the child's.
     bare_names = {phrase.rpartition("の")[2] for phrase in phrases}
     return len(owned) <= 1 and len(bare_names) == len(phrases)
 
 
 def headings(pairs: Sequence[Pair]) -> list[Group]:
-    """Return for each phrase the headings above it at the start of a line: ＜現行の業務＞ and 【区が送信する項目】."""
+    """Return the (upper, lower) headings that each phrase is under, such as ＜現行の業務＞ and 【区が送信する項目】."""
     found: list[Group] = []
     upper = ""
     lower = ""
@@ -66,9 +66,9 @@ def headings(pairs: Sequence[Pair]) -> list[Group]:
 
 
 def owners(pairs: Sequence[Pair], other: Sequence[Pair]) -> list[Group]:
-    """Return for each phrase its label, its subject and the words whose brackets it stands in.
+    """Return the group of each phrase: its label, its grammatical subject and the words whose brackets enclose it.
 
-    Words that the `other` text lacks name no group, so that rewording them marks nothing else.
+    Words that the `other` text lacks do not define a group, so that rewording them marks nothing else.
     """
     here = Counter(phrase for phrase, _ in pairs)
     there = Counter(phrase for phrase, _ in other)
@@ -87,7 +87,9 @@ def _bullet(phrase: str) -> str:
 
 
 def _label_words(pairs: Sequence[Pair]) -> Iterator[str]:
-    """A label is 「児童：」, 「【児童】」, 「■児童」, or the first words of a line when a list follows them."""
+    """Yield the phrases that act as labels: 「児童：」, 「【児童】」, 「■児童」, or a line's first phrase if a list
+    follows.
+    """
     before = "\n"
     for (phrase, separator), following in pairwise(pairs):
         if phrase and not phrase.isdecimal():
@@ -99,7 +101,10 @@ def _label_words(pairs: Sequence[Pair]) -> Iterator[str]:
 
 
 def _labels(pairs: Sequence[Pair], words: set[str]) -> Iterator[str]:
-    """A label holds to the end of its sentence, or of its line if it shares that with its items."""
+    """Yield the label that applies to each phrase, or "".
+
+    A label applies to the end of its sentence, or to the end of its line if its items are on that line.
+    """
     label = ""
     is_inline = False
     for phrase, separator in pairs:

@@ -1,13 +1,13 @@
-"""標題の折り返し: a title of several lines breaks between phrases, never inside a word.
+"""Makes long titles wrap between phrases instead of inside a word.
 
-The printing engine breaks Japanese between any two characters, so each phrase is put into a span that does not wrap.
+WeasyPrint breaks Japanese between any two characters, so each phrase is put into a span that does not wrap.
 """
 
 import re
 from html import escape, unescape
 
 ONE_LINE = 19  # characters that fit on a line even when they are spaced out
-LONGEST = 24  # of a phrase that is held together; every title's line has room for more
+LONGEST = 24  # the longest phrase that is kept unbroken; every title line has room for more
 _COMPOUND = 16  # a longer phrase may break between its nouns
 
 _TITLE = re.compile(r'(<(?:h1 class="sheet-title|p class="agenda-title)[^>]*>)(.*?)(</(?:h1|p)>)', re.DOTALL)
@@ -25,7 +25,7 @@ _NOUNS = "情報|公開|保護|請求|決定|期間|事業|業務|事務|制度|
 _BETWEEN_NOUNS = re.compile(
     rf"(?:(?<={_NOUNS})(?=[一-鿿]{{2}})(?![等書者課部法費証票簿]|公開|保護)|(?<=[一-鿿])(?=[ァ-ヺ])|(?<=[ァ-ー])(?=[一-鿿]{{2}})(?<!・))"
 )
-# The last resort for a chain of nouns that no line can hold: behind a suffix, or before a common noun.
+# The last resort for a chain of nouns too long for a line: break after a suffix or before a common noun.
 _IN_A_CHAIN = re.compile(
     r"(?:(?<=[等書金費料症者票簿])(?=[一-鿿]{2})(?![等書金費料税者所証票簿類])"
     r"|(?<=[一-鿿]{2})(?=運営|受付|窓口|相談|交付|支給|給付|調査|対策|推進|委託|業務|事業))"
@@ -33,7 +33,7 @@ _IN_A_CHAIN = re.compile(
 
 
 def phrases(text: str) -> list[str]:
-    """`text` in the pieces between which a line may break."""
+    """Split a Japanese title into phrases between which a line may break."""
     found: list[str] = []
     for phrase in filter(None, _BETWEEN_PHRASES.split(text)):
         found += filter(None, _BETWEEN_NOUNS.split(phrase)) if len(phrase) > _COMPOUND else [phrase]
@@ -41,7 +41,9 @@ def phrases(text: str) -> list[str]:
 
 
 def held_together(html: str) -> str:
-    """`html` with the phrases of each long title in spans of the class `phrase` (page.css)."""
+    """Return `html` with each phrase of a long title in a span of the class `phrase` (page.css), which
+    does not wrap.
+    """
     return _TITLE.sub(lambda found: found[1] + _title(found[2]) + found[3], html)
 
 
@@ -54,6 +56,6 @@ def _title(html: str) -> str:
 
 
 def _span(phrase: str) -> str:
-    words = phrase.rstrip(" \t\r\n")  # a line break that was typed stays one
+    words = phrase.rstrip(" \t\r\n")  # keep a line break that the user entered
     kind = "phrase" if len(words) <= LONGEST else "phrase is-long"
     return f'<span class="{kind}">{escape(words)}</span>{phrase[len(words) :]}' if words else phrase

@@ -1,4 +1,4 @@
-"""適合の表示: the XMP metadata of a PDF, with the standards that it claims to meet."""
+"""Writes and reads a PDF's XMP metadata, which declares the standards that it conforms to."""
 
 import re
 from enum import Flag, auto
@@ -20,7 +20,7 @@ _TITLE = '<dc:title><rdf:Alt><rdf:li xml:lang="x-default">{}</rdf:li></rdf:Alt><
 _AUTHOR = "<dc:creator><rdf:Seq><rdf:li>{}</rdf:li></rdf:Seq></dc:creator>"
 _CREATED = "<xmp:CreateDate>{}</xmp:CreateDate>"
 _ARCHIVAL = "<pdfaid:part>2</pdfaid:part><pdfaid:conformance>A</pdfaid:conformance>"
-# PDF/A-2 is older than PDF/UA, and allows its property only together with a description of it.
+# PDF/A-2 predates PDF/UA, and allows the PDF/UA property only together with a schema that describes it.
 _ACCESSIBLE = """<pdfuaid:part>1</pdfuaid:part>
 <pdfaExtension:schemas><rdf:Bag><rdf:li rdf:parseType="Resource">
 <pdfaSchema:schema>PDF/UA identification schema</pdfaSchema:schema>
@@ -34,7 +34,7 @@ _ACCESSIBLE = """<pdfuaid:part>1</pdfuaid:part>
 
 
 class Claims(Flag):
-    """PDF/A-2a and PDF/UA-1."""
+    """The standards that a PDF declares conformance to: PDF/A-2a (ARCHIVAL) and PDF/UA-1 (ACCESSIBLE)."""
 
     NONE = 0
     ARCHIVAL = auto()
@@ -45,7 +45,7 @@ _CLAIMED = ((Claims.ARCHIVAL, _ARCHIVAL), (Claims.ACCESSIBLE, _ACCESSIBLE))
 
 
 def metadata(claims: Claims, *, title: str, author: str, created: str) -> bytes:
-    """The XMP packet; `created` in ISO 8601."""
+    """Return the XMP metadata packet for a PDF. `created` is in ISO 8601."""
     texts = ((_TITLE, title), (_AUTHOR, author), (_CREATED, created))
     parts = [part.format(escape(_NOT_XML.sub(" ", text))) for part, text in texts if text]
     parts += [part for claim, part in _CLAIMED if claim in claims]
@@ -53,7 +53,7 @@ def metadata(claims: Claims, *, title: str, author: str, created: str) -> bytes:
 
 
 def of(packet: bytes) -> Claims:
-    """What a packet of `metadata` claims."""
+    """Return the standards declared in an XMP packet that `metadata` wrote."""
     found = Claims.NONE
     for claim, part in _CLAIMED:
         if part.encode() in packet:

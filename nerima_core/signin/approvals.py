@@ -13,7 +13,10 @@ from nerima_core.signin.services import remove_factors
 
 @transaction.atomic
 def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
-    """権限の変更の承認: it takes effect. Raises NotPermitted, DomainError, ValidationError."""
+    """Approve and apply an access change that another administrator requested (権限の変更の承認).
+
+    Raises NotPermitted, DomainError, ValidationError.
+    """
     change = lock_and_authorize(change, actor, "approve_access_change")
     if change.actor == actor:
         raise DomainError("自分の申請は承認できません。他の管理者に依頼してください。")
@@ -33,7 +36,10 @@ def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
 
 @transaction.atomic
 def reject_access_change(change: AccessChange, *, actor: User) -> AccessChange:
-    """権限の変更の却下; who asked may withdraw the request this way. Raises NotPermitted."""
+    """Reject a requested access change (権限の変更の却下). The requester can also use this to withdraw it.
+
+    Raises NotPermitted.
+    """
     change = lock_and_authorize(change, actor, "reject_access_change")
     if change.batch:
         return initial_passwords.decide_batch(change, approves=False, actor=actor)

@@ -1,4 +1,4 @@
-"""What the demo's sign-in page suggests to a visitor."""
+"""The demo accounts and first steps that the sign-in page suggests to a visitor."""
 
 from typing import NamedTuple
 
@@ -32,13 +32,16 @@ _SUGGESTIONS = (
 
 
 def demo_tour() -> Tour | None:
-    """Return None in production, and in any database that lacks one of the demo's four users."""
+    """Return the demo password and suggested accounts for the sign-in page.
+
+    Return None in production, or if the database is not the demo's with its four users.
+    """
     if getattr(settings, "REFUSE_UNSAFE_START", False) or municipality.last_read().name != _WARD:
         return None
     names = {suggestion.username: suggestion.name for suggestion in _SUGGESTIONS}
     try:
         stored = dict(User.objects.filter(username__in=names, is_active=True).values_list("username", "name"))
-    except DatabaseError:  # the page opens without the database
+    except DatabaseError:  # the sign-in page must open even if the database is down
         return None
     if stored != names:
         return None

@@ -1,4 +1,4 @@
-"""Unsaved fields that the server reads back: one FormBuffer for each user and name, whichever tab sent them."""
+"""Stores unsaved form fields for the server to read back, in one FormBuffer per user and name, shared by all tabs."""
 
 import json
 from collections.abc import Collection, Iterable, Mapping
@@ -13,14 +13,17 @@ from nerima_core.history import casekeys
 from nerima_core.signin.buffering import KEPT_FOR, digest
 from nerima_core.signin.models import FormBuffer
 
-_DIGEST_LENGTH = 12  # with its kind, it fits FormBuffer.opening
+_DIGEST_LENGTH = 12  # short enough to fit `FormBuffer.opening` after the kind prefix
 
 
 class BufferKind(StrEnum):
-    """Begins `FormBuffer.opening`, where the buffer of a script has a number."""
+    """The kind of a server-side form buffer, used as the prefix of `FormBuffer.opening`.
 
-    SHEET = "sheet:"  # a 資料 or 記録票; kept until it is saved or discarded
-    REVIEW = "review:"  # expires like the buffer of any form
+    Buffers saved by the browser's script have a number there instead.
+    """
+
+    SHEET = "sheet:"  # a meeting paper (資料) or record (記録票); kept until it is saved or discarded
+    REVIEW = "review:"  # interview input that could not be saved yet; expires like any form's buffer
 
 
 @dataclass(frozen=True)
@@ -32,14 +35,17 @@ class RowBuffer:
 
 
 def keep(kind: BufferKind, user_id: int, name: str, fields: Mapping[str, object], *, at: datetime) -> None:
-    """Store `fields` in place of what that user had under `name`."""
-    typed = json.dumps(fields, ensure_ascii=False)  # an erasure looks for names in it
+    """Encrypt and store a user's unsaved form fields under `name`, replacing any previous buffer."""
+    typed = json.dumps(fields, ensure_ascii=False)  # unescaped, because an erasure searches it for names
     values = {"form": digest(kind + name), "sealed": casekeys.encrypt(typed), "saved_at": at}
     FormBuffer.objects.update_or_create(user_id=user_id, opening=_opening(kind, name), defaults=values)
 
 
 def find(kind: BufferKind, user_ids: Collection[int], names: Iterable[str]) -> list[RowBuffer]:
-    """Return the buffers, oldest first, without those whose key was lost. The caller checks permission."""
+    """Return the users' form buffers with these names, oldest first, skipping any whose encryption key is lost.
+
+    The caller checks permission.
+    """
     by_opening = {_opening(kind, name): name for name in names}
     found = []
     for row in FormBuffer.objects.filter(user__in=user_ids, opening__in=by_opening).order_by("saved_at"):
@@ -60,7 +66,7 @@ def of_sheets(user_ids: Collection[int]) -> QuerySet[FormBuffer]:
 
 
 def expired(now: datetime) -> QuerySet[FormBuffer]:
-    """Return the buffers of all forms that have expired, the scripts' too."""
+    """Return the expired form buffers, including those saved by the browser's script. SHEET buffers never expire."""
     return FormBuffer.objects.filter(saved_at__lte=now - KEPT_FOR).exclude(opening__startswith=BufferKind.SHEET)
 
 

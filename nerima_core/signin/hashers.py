@@ -1,12 +1,13 @@
-"""How passwords are hashed."""
+"""The project's password hasher."""
 
 from django.contrib.auth.hashers import Argon2PasswordHasher
 
 
 class Argon2Hasher(Argon2PasswordHasher):
-    """OWASP's advice for Argon2id. With Django's 100 MiB and eight threads, a morning's sign-ins hold every worker.
+    """An Argon2id password hasher with the costs that OWASP recommends.
 
-    A hash names its own costs, so an older one still verifies, and is stored anew at that sign-in.
+    With Django's 100 MiB and eight threads, the morning's sign-ins would occupy every worker. A hash stores its own
+    costs, so an older hash still verifies and is upgraded at that sign-in.
     """
 
     memory_cost = 19 * 1024  # KiB

@@ -1,4 +1,4 @@
-"""The services that change who checks an account's password (ログインの方法)."""
+"""Services that change an account's sign-in method (ログインの方法): local password, LDAP or OpenID Connect."""
 
 from collections.abc import Mapping
 
@@ -15,9 +15,9 @@ from nerima_core.signin.models import Session
 
 
 def record_directory_states(states: Mapping[User, DirectoryState]) -> None:
-    """Store what the LDAP directory says of these users, and end the sessions of those whom it shuts out.
+    """Store each user's LDAP directory state, and end the sessions of users who are newly disabled or missing there.
 
-    The given instances are updated too. An answer that changes nothing writes nothing.
+    The given instances are updated too. Nothing is written for a user whose state and sign-in method are unchanged.
     """
     changed = {}
     for user, state in states.items():
@@ -48,7 +48,11 @@ def _take_state(user: User, state: DirectoryState) -> None:
 
 @transaction.atomic
 def record_openid_sign_in(user: User) -> None:
-    """End the use of the local password. An account that the LDAP directory has too stays under its watch."""
+    """Switch the user to OpenID Connect after such a sign-in, so that the local password stops working.
+
+    An account that was explicitly made local is left alone. So is an LDAP account that may still be in the directory,
+    which keeps control over it.
+    """
     user = _locked(user)
     if user.sign_in_method in (SignInMethod.OPENID, SignInMethod.LOCAL):
         return
@@ -60,9 +64,10 @@ def record_openid_sign_in(user: User) -> None:
 
 @transaction.atomic
 def make_local(user: User, *, actor: Actor, reason: str) -> AccessChange | None:
-    """Let the local password count whatever a directory says, or return the request to a second administrator.
+    """Let the account sign in with its local password whatever a directory says, or request approval for that.
 
-    One's own account needs that approval too, since it would stay open after one has left.
+    If a second administrator can approve, return the pending request. Otherwise apply the change and return None. The
+    actor's own account needs the approval too, since it would stay usable after the actor has left.
     Raises NotPermitted, ReasonRequired.
     """
     rules.require_action(actor, "change_credentials")
@@ -73,7 +78,7 @@ def make_local(user: User, *, actor: Actor, reason: str) -> AccessChange | None:
 
 
 def apply_local(user: User, *, actor: Actor, reason: str) -> None:
-    """Make the account local, in the transaction of a caller that has settled the approval."""
+    """Switch the account to its local password. The caller provides the transaction and obtains any approval."""
     user = _locked(user)
     if user.sign_in_method != SignInMethod.LOCAL:
         access_changes.record(AccessChangeKind.LOCAL, user, actor=actor, reason=reason)
@@ -83,7 +88,10 @@ def apply_local(user: User, *, actor: Actor, reason: str) -> None:
 
 @keeping_an_administrator()
 def hand_to_directory(user: User, *, actor: Actor, reason: str) -> None:
-    """Reverse `make_local`. Raises NotPermitted, ReasonRequired, DomainError, LastAdministrator."""
+    """Switch an account from its local password to LDAP or OpenID Connect.
+
+    Raises NotPermitted, ReasonRequired, LastAdministrator, and DomainError if neither server is configured.
+    """
     rules.require_action(actor, "change_credentials")
     if not (settings.LDAP_SERVER or settings.OIDC_SERVER):
         raise DomainError("認証基盤が設定されていません。先に、LDAP_SERVER または OIDC_SERVER を設定してください。")

@@ -1,4 +1,4 @@
-"""Usernames as a directory compares them: regardless of case."""
+"""Username matching for directory sign-ins, which ignores case and the configured domains."""
 
 import re
 from collections import defaultdict
@@ -21,20 +21,29 @@ _DOWN_LEVEL_NAME = re.compile(r"(?P<domain>.+)[\\¥](?P<user>[^@\\¥]+)")  # Jap
 
 
 def users_named(name: str) -> list[User]:
-    """The active users that a directory's name may mean; of several, none may be signed in."""
+    """Return the active users whose username equals `name`, ignoring ASCII case.
+
+    If there are several, the name is ambiguous and the caller must sign nobody in.
+    """
     found = User.objects.filter(username__iexact=name, is_active=True)
     return [user for user in found if user.username.translate(_LOWER) == name.translate(_LOWER)]
 
 
 def without_domain(name: str) -> str:
-    """`user` for user@domain in one of OIDC_DOMAINS, else "": the same `user` of another domain is somebody else."""
+    """Return the user part of user@domain if the domain is in OIDC_DOMAINS, else "".
+
+    The same user name in another domain belongs to somebody else.
+    """
     user, _, domain = name.rpartition("@")
     named = {one.removeprefix("@").translate(_LOWER) for one in settings.OIDC_DOMAINS}
     return user if domain.translate(_LOWER) in named else ""
 
 
 def without_ldap_domain(name: str) -> str:
-    """Return the username in a Windows sign-in name of the directory's own domain. Any other name stays as it is."""
+    """Strip the LDAP directory's own domain from a Windows sign-in name, such as user@domain.
+
+    Any other name is returned unchanged, and so is one that is itself a registered username.
+    """
     parts = _PRINCIPAL_NAME.fullmatch(name) or _DOWN_LEVEL_NAME.fullmatch(name)
     if not (settings.LDAP_SERVER and parts and parts["domain"].translate(_LOWER) in _ldap_domains()):
         return name
@@ -51,7 +60,7 @@ def _ldap_domains() -> set[str]:
 
 
 def ambiguous_names() -> list[list[str]]:
-    """Each group of active users' names that differ only in case."""
+    """Return the groups of active usernames that differ only in case."""
     groups = defaultdict(list)
     for name in User.objects.filter(is_active=True).values_list("username", flat=True):
         groups[name.translate(_LOWER)].append(name)
@@ -59,7 +68,10 @@ def ambiguous_names() -> list[list[str]]:
 
 
 def lockout_name(request: HttpRequest, credentials: Mapping[str, str] | None) -> str | None:
-    """AXES_USERNAME_CALLABLE. With LDAP all spellings of a name, known or not, share one count of failures."""
+    """Return the name under which django-axes counts failed sign-ins (AXES_USERNAME_CALLABLE).
+
+    With LDAP, all spellings of a name share one count, whether or not the user exists.
+    """
     name = (credentials or request.POST).get("username")
     if not (name and settings.LDAP_SERVER):
         return name

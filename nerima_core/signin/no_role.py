@@ -11,7 +11,7 @@ from nerima_core.organization.models.users import in_service
 
 
 def no_role_page(request: HttpRequest, user: User) -> HttpResponse:
-    """Name the administrators, who give the roles."""
+    """Render a 403 page for a user without a role, which lists the administrators who can assign one."""
     today = timezone.localdate()
     administrators = Assignment.objects.as_of(today).filter(in_service("user__"), role=Role.ADMIN)
     begins_on = Assignment.objects.filter(user=user, valid_from__gt=today).aggregate(day=Min("valid_from"))["day"]

@@ -1,4 +1,4 @@
-"""The page that asks who is at the browser before a second factor changes."""
+"""The page that makes users confirm their identity before they change a second factor."""
 
 from urllib.parse import urlencode
 
@@ -10,7 +10,7 @@ from nerima_core.organization.models import SignInMethod
 
 
 class ReauthenticateView(views.ReauthenticateView):
-    """It asks for the password where one counts, and offers a new sign-in through OpenID Connect."""
+    """A reauthentication page that prompts for the password, links to a new OpenID Connect sign-in, or does both."""
 
     def get_context_data(self, **kwargs: object) -> dict[str, object]:
         user = self.request.user

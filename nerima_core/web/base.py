@@ -1,4 +1,4 @@
-"""What the list and form views share: who asks, on which day, about which row."""
+"""The mixin that gives list and form views the current user, today's date and a permission-checked row lookup."""
 
 from datetime import date
 from typing import Any, cast
@@ -15,28 +15,31 @@ from nerima_core.web.routes import Route
 
 
 class PageMixin:
-    """A page for staff. Its permission is the name of its route, which the middleware has asked the table about."""
+    """A mixin for staff pages. A page's permission is its URL name, which the middleware has already checked."""
 
     request: HttpRequest
     kwargs: dict[str, Any]
-    route: Route | None = None  # its own, where a desk shows it (dispatches.desk)
+    route: Route | None = None  # the view's own route, when it is embedded in a case page (dispatches.case_page)
 
     @property
     def user(self) -> User:
-        """Nobody reaches a staff page without signing in."""
+        """The signed-in user. Staff pages are never reached anonymously."""
         return cast(SignedInRequest, self.request).user
 
     @cached_property
     def today(self) -> date:
-        """One day for the whole request."""
+        """Today's local date, fixed for the whole request."""
         return timezone.localdate()
 
     @property
     def url_name(self) -> str:
-        """The route's name."""
+        """The URL name of this view's own route, even when the view is embedded in a case page."""
         match = self.route.match if self.route else self.request.resolver_match
         return match.url_name or "" if match else ""
 
     def find[Row: Model](self, rows: QuerySet[Row], permission: str = "") -> Row:
-        """The row of the URL's `pk`: 404 out of sight, 403 where the permission does not hold for it."""
+        """Return the row with the URL's `pk`, after checking `permission` (by default the URL name) on it.
+
+        Raises Http404 if the user may not see the row, and NotPermitted (403) if the user may see it but not act on it.
+        """
         return rules.find(rows, self.user, permission or self.url_name, pk=self.kwargs["pk"])

@@ -1,4 +1,4 @@
-"""Why a step cannot be taken yet, as pages list it."""
+"""The `Blocker` class: a reason, shown on the page, why a step cannot be taken yet."""
 
 from dataclasses import dataclass
 from typing import Self
@@ -9,13 +9,13 @@ from nerima_core.web.steps import StepLink
 
 @dataclass(frozen=True)
 class Blocker:
-    """What is missing or wrong, and where the user can remove the cause.
+    """A reason why a step cannot be taken yet, and where the user can remove the cause.
 
-    url        the page on which it is corrected; `words` link to it
-    remedy     a button that takes the place of the step's own
-    field      the field of the editor in which it is corrected, and `label` that field's name on the paper
-    action     the action that corrects it, where a step offers that
-    code       its kind, where a page treats some kinds apart
+    url        the page on which it is corrected; the message `words` links to it
+    remedy     a button that replaces the step's own
+    field      the editor field in which it is corrected; `label` is that field's name on the document
+    action     the action that corrects it, if a step provides one
+    code       its kind, for pages that treat some kinds differently
     """
 
     words: str
@@ -25,9 +25,9 @@ class Blocker:
     label: str = ""
     action: str = ""
     code: str = ""
-    changes: tuple[ChangedFact, ...] = ()  # the facts that differ; `url` is then the button that takes them
+    changes: tuple[ChangedFact, ...] = ()  # the facts that have changed; `url` then brings them up to date
 
     @classmethod
     def in_field(cls, field: str, label: str, words: str, code: str = "") -> Self:
-        """One that is corrected in a field of an editor."""
+        """Return a blocker that the user corrects in the given field of an editor."""
         return cls(words, field=field, label=label, code=code)

@@ -27,45 +27,45 @@ _SORT_ICONS = {"": "sort", "ascending": "asc", "descending": "desc"}
 
 
 class ColumnKind(Enum):
-    """How a column is filtered and counted."""
+    """A column's data type, which decides how the column is filtered and counted."""
 
-    TEXT = auto()  # by words
-    LONG_TEXT = auto()  # by words; counted as empty or not
+    TEXT = auto()  # filtered by search terms
+    LONG_TEXT = auto()  # filtered by search terms; counted as empty or not
     CHOICE = auto()
     YES_NO = auto()
-    DATE = auto()  # by a range or by fiscal years; counted by fiscal year
+    DATE = auto()  # filtered by a range or by fiscal years; counted by fiscal year
     YEAR = auto()  # a date of which only the fiscal year is of interest
-    NUMBER = auto()  # by a range
+    NUMBER = auto()  # filtered by a range
 
 
 @dataclass(frozen=True)
 class Column:
-    """A column.
+    """A column of a list page: its heading, its cells, its export, and how it is sorted and filtered.
 
-    value    days, moments and whole numbers are formatted, and None is empty
-    css      the cell's classes; "r" and "c" align the heading too. NUMBER, like Kind.NUMBER, exports a number
-    link     True for the row's own URL, or where the cell leads (nowhere when empty)
-    html     the cell on the page, where that is more than its text
-    below    HTML behind the link
-    tooltip  the cell's title
-    is_main  the column that says what a row is; the first unless told
-    heading  more attributes of the heading
-    export_label, export_value  the released heading and cell of an exported file, where the page says otherwise
+    value    reads the cell's value; dates, datetimes and integers are formatted, and None is empty
+    css      the cell's classes; "r" and "c" also align the heading. NUMBER, like ColumnKind.NUMBER, exports a number
+    link     True to link to the row's own URL, or a getter for the URL (no link when it is empty)
+    html     renders the cell on the page, if that is more than its text
+    below    renders HTML after the link
+    tooltip  the cell's title attribute
+    is_main  whether this column identifies the row; by default the first one does
+    heading  further HTML attributes of the heading
+    export_label, export_value  the released heading and value in exported files, if they differ from the page's
 
-    It sorts, filters and counts (web.facets) by the model field that `value` names, or else by the values themselves,
-    which loads every row. A long list should say more:
+    The column is sorted, filtered and counted (web.facets) by the model field that `value` names, or else in Python,
+    which loads every row. A long list should use these options:
 
-    expression  a field's path, an expression, or a function that gives one; False: it neither sorts nor filters
-    kind, choices  where the expression's field does not tell; `choices` are the labels by value, in their order
-    plain    the computed value, where the cell says more: the number of 「3件」
+    expression  a field path, an expression, or a function that returns one; False disables sorting and filtering
+    kind, choices  needed if the expression's field does not imply them; `choices` maps values to labels, in order
+    plain    the raw value to compare, if the cell shows more: the number in 「3件」
     order    an expression to sort by instead
     is_extra  shown and exported only on request (`extra_column`)
     is_multiple  the expression is the text of a JSON list of `choices`; a row is found and counted under each
-    is_counted_together  a row has one value of the expression, so 条件を追加 counts all such columns in one query
-    expression_label  what conditions and counts call it, where they compare another value than the page shows
-    has_only_choices  no row has another value, so a condition that names one is not understood
-    former_names  returns what URLs called it before it was renamed
-    group    its line in 条件を追加
+    is_counted_together  each row has one value, so the filter panel (条件を追加) counts all such columns in one query
+    expression_label  the label in conditions and counts, if they compare another value than the page shows
+    has_only_choices  no row has a value outside `choices`, so a condition on another value is invalid
+    former_names  returns the column's earlier names in URLs
+    group    the group under which the filter panel lists the column
     """
 
     label: str
@@ -98,19 +98,19 @@ class Column:
 
     @cached_property
     def name(self) -> str:
-        """What URLs call it: its released heading."""
+        """The column's name in URLs: its export heading if it has one, else its label."""
         return str(self.export_label or self.label)
 
     def plain_value(self, row: Any) -> Any:
-        """What is compared, where the database cannot."""
+        """Return the row's raw value, for sorting and filtering in Python when the database cannot do it."""
         return _read(self.plain or self.value, row)
 
     def text(self, row: Any) -> str:
-        """The cell as text."""
+        """Return the row's cell as plain text."""
         return _as_text(_read(self.value, row))
 
     def for_export(self) -> list_exports.Column:
-        """The same column in a file."""
+        """Return this column as a column of an exported file."""
         return list_exports.Column(self.label, self._exported, self.is_main, self.export_label)
 
     def _exported(self, row: object) -> str:
@@ -120,7 +120,10 @@ class Column:
         return _as_text(value)
 
     def heading_cell(self, sort_url: str = "", direction: str | None = None) -> str:
-        """Its <th>. `direction` is its aria-sort, "" for none, where the list is not in its own order."""
+        """Render the column's <th>, with a sort link if `sort_url` is given.
+
+        `direction` overrides aria-sort, and "" removes it. Leave it None while the list is in its default order.
+        """
         aligned = {"class": names.pop()} if (names := {"r", "c"} & set(self.css.split())) else {}
         attributes = aligned | dict(self.heading) | ({} if direction is None else {"aria-sort": direction})
         content = escape(str(self.label))
@@ -130,7 +133,10 @@ class Column:
         return f'<th scope="col"{flatatt({key: text for key, text in attributes.items() if text})}>{content}</th>'
 
     def cell(self, row: Any, *, is_main: bool) -> str:
-        """Its cell of `row`. Without a template: rendering the rows was the largest part of a list's time."""
+        """Render this column's cell for `row`, as a <th> if `is_main` and otherwise as a <td>.
+
+        No template is used, because rendering the rows through one takes most of a list's time.
+        """
         content = self.html(row) if self.html else escape(self.text(row))
         if self.link and (url := _read("get_absolute_url" if self.link is True else self.link, row)):
             content = f'<a href="{escape(url)}">{content}</a>'
@@ -147,25 +153,25 @@ class Column:
 
 
 def extra_column(label: str, expression: Any, kind: ColumnKind | None = None, **options: Any) -> Column:
-    """A fact that the list is asked about, but shows only on request. Its cell is read by its expression."""
+    """Return a column that can be filtered on but is shown only on request. `expression` supplies its values."""
     css = {ColumnKind.DATE: DATE, ColumnKind.YEAR: "nowrap", ColumnKind.NUMBER: NUMBER}.get(kind or ColumnKind.TEXT, "")
     return Column(label, "", css, expression=expression, kind=kind, is_extra=True, **options)
 
 
 def field_columns(model: Any, *names: str, group: str = "基本") -> list[Column]:
-    """Extra columns for these fields of `model`. A boolean that may be NULL is 未確認 then."""
+    """Return an on-request column for each named field of `model`. A NULL boolean is shown as unconfirmed (未確認)."""
     fields = [model._meta.get_field(name) for name in names]
     unknown = {one: {None: "未確認"} for one in fields if one.null and one.get_internal_type() == "BooleanField"}
     return [extra_column(one.verbose_name, one.name, choices=unknown.get(one, {}), group=group) for one in fields]
 
 
 def state_column(label: str = "状態", css: str = "", **options: Any) -> Column:
-    """The row's `shown_state`, as a chip."""
+    """Return a column that shows the row's `shown_state` as a chip."""
     return Column(label, "shown_state.label", css, html=_state, kind=ColumnKind.CHOICE, **options)
 
 
 def words_column(label: str, words: Callable[[Any], list[str]], **options: Any) -> Column:
-    """Several short texts, none of which is broken at a line's end."""
+    """Return a column that shows several short texts, with no line break inside any of them."""
 
     def html(row: Any) -> SafeString:
         return SafeString(" ".join(f'<span class="nowrap">{escape(one)}</span>' for one in words(row)))
@@ -180,7 +186,7 @@ def days_left_column(
     count: Callable[[date, date], Countdown] = Countdown.to,
     **options: Any,
 ) -> Column:
-    """「あと5日」 or 「3日超過」; empty where nothing is due."""
+    """Return a column of the days left (あと5日) or overdue (3日超過). A row without a deadline has an empty cell."""
 
     def text(row: Any) -> str:
         return str(count(day, today)) if (day := deadline(row)) else ""

@@ -1,4 +1,4 @@
-"""Forms that show the ordinary case, and further groups of fields after the choices that need them."""
+"""Forms that reveal further groups of fields only when the user's choices require them."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -25,7 +25,7 @@ _LEFT_OVER = "left_over"
 
 @dataclass(frozen=True)
 class Group:
-    """The fields and the hint that some choices reveal. `after` names the field behind which they stand, if any."""
+    """A group of fields and a hint that certain choices reveal. `after` names the field that it follows, if any."""
 
     key: str
     number: int
@@ -34,23 +34,27 @@ class Group:
     hint: str
     after: str
     is_folded: bool
-    marker: str  # the name by which its page says that it `needs_answer`
+    marker: str  # name of the hidden input that the page sends when the group `needs_answer`
 
     @property
     def needs_answer(self) -> bool:
-        """Whether a refusal asks for one of its fields. The group is then in view and counts, whatever is chosen."""
+        """Whether one of the group's fields has an error other than left-over text.
+
+        The group is then shown and its input is accepted, whatever is chosen.
+        """
         errors = [error for field in self.fields for error in field.errors.as_data()]
         return any(error.code != _LEFT_OVER for error in errors)
 
 
 class ConditionalForm(TwoColumnForm):
-    """A group with an error or a typed text is always shown.
+    """A form with groups of fields that certain choices reveal.
 
-    Where no choice asks for a group, its choices are dropped, and a text that is left in it is refused.
+    A group with an error or with entered text is always shown. If no choice reveals a group, the selections in it are
+    discarded, and text left in it is an error.
 
-    GROUPS       the key, the heading and the fields of each group
+    GROUPS       the key, the heading and the field names of each group
     GROUP_HINTS  by key, a sentence that the group shows; such a group needs no field
-    GROUP_AFTER  by key, the field that the group follows; the others follow all the fields
+    GROUP_AFTER  by key, the field that the group follows; the other groups follow all the fields
     """
 
     GROUPS: tuple[tuple[str, str, tuple[str, ...]], ...] = ()
@@ -58,7 +62,7 @@ class ConditionalForm(TwoColumnForm):
     GROUP_AFTER: Mapping[str, str] = {}
 
     def reveal(self, question: str, key: str, values: Iterable[object]) -> None:
-        """Show the group `key` while the field `question`, which has an `AskingWidget`, holds one of `values`.
+        """Show the group `key` while the field `question`, which has an `AskingWidget`, has one of `values`.
 
         A subclass may lack the group, and then shows its fields at all times.
         """
@@ -88,7 +92,11 @@ class ConditionalForm(TwoColumnForm):
             self._refuse_left_over(number, field)
 
     def _refuse_left_over(self, number: int, field: BoundField) -> None:
-        """A text that was stored with the same choices may stay, since an earlier release asked for it."""
+        """Add an error for text left in a field whose group the current choices do not reveal.
+
+        No error is added if neither the text nor the choices were changed, since an earlier release may have stored
+        them.
+        """
         questions = self._questions_of(number)
         names = {field.name, *(question.name for question in questions)}
         if questions and not names.isdisjoint(self.changed_data):
@@ -117,7 +125,7 @@ class ConditionalForm(TwoColumnForm):
 
     @property
     def asked_groups(self) -> list[Group]:
-        """Return the groups, as far as the form has their fields."""
+        """The conditional groups to render: every group that has a visible field in this form, or a hint."""
         in_view = {field.name for field in self.first_fields}
         groups = []
         for number, (key, heading, names) in enumerate(self.GROUPS, start=1):
@@ -140,7 +148,7 @@ class ConditionalForm(TwoColumnForm):
 
 
 def _other_choice(question: BoundField, number: int) -> str:
-    """Name the choices that ask for a group, unless they are many."""
+    """Return the error message's advice on which choices reveal group `number`; generic advice if there are many."""
     widget = question.field.widget
     asking = [label for value, label in widget.choices if str(number) in widget.asks.get(str(value), "").split()]
     if not 0 < len(asking) <= _MOST_NAMED:

@@ -1,9 +1,9 @@
-"""A served form that is sent again does not do its work twice.
+"""Prevents a form that is submitted twice from doing its work twice.
 
-With the same values it does nothing, and leads where it led the first time. A press that arrives during the first waits
-for it, and a refused one is not remembered. With other values it reaches its view, where `create_once` asks before a
-second row is stored. All this and the check for a stale page rest on the page token, so a signed-in POST without one is
-refused here.
+A repeat with the same values does nothing, and redirects where the first submission did. It waits if the first is still
+running, and a rejected submission is not remembered. A repeat with other values reaches its view, where `create_once`
+requires confirmation before it stores a second row. All this, like the check for a stale page, depends on the page
+token, so a signed-in POST without one is rejected here.
 """
 
 import json
@@ -42,14 +42,14 @@ from nerima_core.signin import buffering
 logger = logging.getLogger("web.second_presses")
 
 ALREADY_TAKEN = "この操作は、既に受け付けています。もう一度行う場合は、画面を開き直してから操作してください。"
-# Digests with this salt are stored, so it must not follow the module's name.
+# Digests with this salt are stored, so it must not change when the module is renamed.
 _SALT = "nerima_core.web.second_presses"  # released
-_KEPT_SECONDS = buffering.KEPT_FOR.total_seconds()  # as long as an open form's text is
+_KEPT_SECONDS = buffering.KEPT_FOR.total_seconds()  # as long as an open form's buffered text is kept
 _SET_BY_SCRIPTS = {"csrfmiddlewaretoken", buffering.FIELD}
 
 
 class AlreadyCreated(DomainError):
-    """Pressed once more, the button creates another row of what is typed."""
+    """Raised when the page has already created a row. Submitting the form once more creates another."""
 
     template = (
         "この画面からは、既に「{}」が保存されています。修正する場合は、そのページを開いて編集してください。"
@@ -65,13 +65,17 @@ class AlreadyDrafted(AlreadyCreated):
 
 
 class Sending:
-    """One press of a button. As a wrapper of the connection, it notices whether the view writes."""
+    """One form submission, identified by a digest of its values.
+
+    It also serves as a database execute wrapper, which records whether the view writes.
+    """
 
     def __init__(self, request: HttpRequest) -> None:
         sent = _sent_values(request)
         digest = salted_hmac(_SALT, sent, algorithm="sha256").hexdigest()
         self.key = f"press:{digest}"
-        # The URL may hold a searched name, which must not outlast its erasure. Only the same press has this key.
+        # The redirect URL may contain a searched name, which must not be readable after its erasure. Only an identical
+        # submission can derive this key.
         self.cipher = Fernet(urlsafe_b64encode(salted_hmac(f"{_SALT}.url", sent, algorithm="sha256").digest()))
         self.has_written = False
 
@@ -116,10 +120,12 @@ class SecondPressMiddleware(Middleware):
 def create_once[Result](
     request: HttpRequest, create: Callable[[], Result], *, path: str = "", draft_name: str = ""
 ) -> Result:
-    """Call a service that returns a new row, or a list of them. Raises AlreadyCreated where its page has made one.
+    """Call `create` and return its new row or rows, unless this page has already created one.
 
-    The note of that is saved with the row or not at all. `path`: of a form inside another page.
-    `draft_name`: the field that names a 課's draft. Back may load the page anew, and then only the name tells.
+    Raises AlreadyCreated in that case. The marker for this is saved in the same transaction as the row. Pass `path` for
+    a form embedded in another page.
+    `draft_name` is the field that names a section's draft. A second draft of the same name raises AlreadyDrafted,
+    because the Back button may reload the page, and then only the name reveals the duplicate.
     """
     opening = page_tokens.sent_opening(request)
     if opening is None:
@@ -139,12 +145,12 @@ def create_once[Result](
 
 
 def _key_of(row: Model) -> str:
-    """Not its name, which must not outlast its erasure."""
+    """Return "app.Model:pk" for the row. Its name is not used, since that must not remain after its erasure."""
     return f"{row._meta.label}:{row.pk}"
 
 
 def _noted_row(key: str) -> Model | None:
-    """None also where the row was struck out since."""
+    """Return the row that the cache records under `key`; None if there is none or it has since been deleted."""
     label, _, pk = cache.get(key, "").partition(":")
     return apps.get_model(label)._default_manager.filter(pk=pk).first() if label else None
 
@@ -155,7 +161,7 @@ def _namesake(draft: Model, name: str) -> Model | None:
 
 
 def _ask_about(request: HttpRequest, opening: page_tokens.Opening, row: Model) -> None:
-    """The response counts as another page, whose button may create a row beside `row`."""
+    """Give the response a new page token, so that submitting again creates a row even though `row` exists."""
     page_tokens.keep(request, opening._replace(nonce=token_hex(8), asked_about=_key_of(row)))
 
 
@@ -164,7 +170,11 @@ def _page_digest(opening: page_tokens.Opening, path: str) -> str:
 
 
 def _sent_values(request: HttpRequest) -> str:
-    """The token's random part is stored nowhere, so no guess at a typed text can be tried against the digest."""
+    """Serialize the submission's user, URL, fields and file digests as JSON, to be hashed.
+
+    The fields include the page token, whose random part is stored nowhere. Guesses at the entered text therefore cannot
+    be tested against the hash.
+    """
     fields = sorted((name, values) for name, values in request.POST.lists() if name not in _SET_BY_SCRIPTS)
     files = []
     for name, uploads in request.FILES.lists():
@@ -177,13 +187,13 @@ def _sent_values(request: HttpRequest) -> str:
 
 @contextmanager
 def _one_at_a_time(digest: str) -> Iterator[None]:
-    """The second click of a double click waits here until the first is answered."""
+    """Hold an exclusive lock on `digest`, so that the second request of a double click waits for the first."""
     with ExitStack() as held:
         if connection.vendor == "postgresql":
             held.enter_context(advisory_lock(connection, int(digest[:15], 16)))
         else:
             path = Path(settings.JOBS_DIR) / f"sending-{digest}"
-            with suppress(OSError):  # on a full disk the view says that it cannot save
+            with suppress(OSError):  # on a full disk, let the view report that it cannot save
                 path.parent.mkdir(parents=True, exist_ok=True)
                 held.enter_context(file_lock(path, os.O_CREAT))
                 held.callback(path.unlink, missing_ok=True)
@@ -197,13 +207,16 @@ def _remember(sending: Sending, request: HttpRequest, response: HttpResponse) ->
     encrypted_url = sending.cipher.encrypt(urljoin(request.get_full_path(), url).encode()).decode()
     try:
         cache.set(sending.key, encrypted_url, _KEPT_SECONDS)
-    except DatabaseError:  # the step is saved, and must not be answered as a failure
+    except DatabaseError:  # the step is already saved, and must not be reported as failed
         logger.warning("a sending could not be remembered")
 
 
 def _has_error_message(request: HttpRequest) -> bool:
-    """A button without a page of its own is refused by a message and a redirect."""
+    """Return whether an error message is queued, without consuming the messages.
+
+    A button without a page of its own reports failure by a message and a redirect.
+    """
     storage: Any = messages.get_messages(request)
     found = any(message.level >= messages.ERROR for message in storage)
-    storage.used = False  # they are still to be shown
+    storage.used = False  # keep the messages for the next page
     return found

@@ -1,4 +1,4 @@
-"""The two ways to show what a service refuses: in the form that was sent, or as a message on the next page."""
+"""Helpers that show a service's errors in the submitted form, or as a message on the next page."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -16,7 +16,10 @@ from nerima_core.history.fact_snapshots import ChangedFact, summary
 
 @contextmanager
 def errors_to_form(form: BaseForm) -> Iterator[None]:
-    """A refusal ends the block and stands in the bound `form`: beside the field that it names, else above."""
+    """Catch a DomainError, ValidationError or StaleEdit from the block, and add it to the bound form's errors.
+
+    An error that names a field is shown beside that field, and any other above the form.
+    """
     try:
         yield
     except StaleEdit as conflict:
@@ -27,7 +30,7 @@ def errors_to_form(form: BaseForm) -> Iterator[None]:
 
 @contextmanager
 def errors_to_message(request: HttpRequest) -> Iterator[None]:
-    """A refusal ends the block and is shown on the page that follows."""
+    """Catch a DomainError or ValidationError from the block, and show it as a message on the next page."""
     try:
         yield
     except DomainError as refusal:
@@ -37,7 +40,10 @@ def errors_to_message(request: HttpRequest) -> Iterator[None]:
 
 
 def refuse_output(request: HttpRequest, found: Sequence[ChangedFact], back: str) -> HttpResponse | None:
-    """Instead of a file whose facts differ, a redirect to the page that shows them; None where nothing differs."""
+    """Block a download whose facts have changed: queue an error message and return a redirect to `back`.
+
+    Return None if `found` lists no changed facts.
+    """
     if not found:
         return None
     messages.error(request, f"{summary(found)}最新の内容にしてから、出力してください。")

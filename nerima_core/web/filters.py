@@ -1,9 +1,9 @@
-"""A list's own filters, beside those that its columns give it (web.facets).
+"""Filters that a list view declares, in addition to those derived from its columns (web.facets).
 
-Each reads one parameter of the query string, and ignores a value that it does not offer.
+Each reads one parameter of the query string, and ignores an invalid value.
 
-A filter narrows by its `field` (its name unless told), or by the view's `filter_<name>(rows, value)` where there is
-one. Its choices are those declared, or the view's `<name>_choices()`.
+A filter narrows the rows by its `field` (by default its name), or by the view's `filter_<name>(rows, value)` if there
+is one. Its choices come from the view's `<name>_choices()` if there is one, and otherwise from its declaration.
 """
 
 import re
@@ -26,75 +26,77 @@ Choices = list[tuple[str, str]]
 
 @dataclass(frozen=True)
 class Filter:
-    """The base of all filters."""
+    """The base class of list filters, each of which narrows the rows by one query parameter."""
 
     name: str
     label: str = ""
     choices: Iterable[tuple[Any, Any]] = ()
     _: KW_ONLY
     field: str = ""
-    pattern: str = ""  # values that it takes without offering them, so that they find nothing instead of everything
+    pattern: str = ""  # regex of the accepted values, so that an unlisted one finds nothing instead of everything
 
     def get_choices(self, view: Any) -> Choices:
-        """Values and labels."""
+        """Return the (value, label) pairs, from the view's `<name>_choices()` if it has one."""
         own = getattr(view, f"{self.name}_choices", None)
         return [(str(value), str(label)) for value, label in (own() if own else self.choices)]
 
     def clean(self, text: str, view: Any) -> Any:
-        """The value that `text` asks for; None for none."""
+        """Return the filter value for the query parameter `text`, or None if it is invalid."""
         is_known = re.fullmatch(self.pattern, text, re.DOTALL) if self.pattern else text in dict(view.choices_of(self))
         return text if is_known else None
 
     def apply(self, rows: Any, value: Any) -> Any:
-        """The rows that have `value`."""
+        """Return the rows whose filter field equals `value`."""
         return rows.filter(**{self.field or self.name: value})
 
 
 class SelectFilter(Filter):
-    """A drop-down. Its first line is 「すべての…」, or the label of the choice "" where there is one."""
+    """A list filter shown as a drop-down. Its first option is "all" (すべての…), or the label of the choice ""."""
 
 
 class ChipFilter(Filter):
-    """A link for each choice, which switches it on or off; the choice "" stands for none."""
+    """A list filter shown as one toggle link per choice. The choice "" means no filtering."""
 
 
 class ParameterFilter(Filter):
-    """A released parameter whose place on the page a column has taken; shown as a chip only while it holds."""
+    """A filter that keeps a released URL parameter working after a column's filter replaced its control.
+
+    It is shown as a chip only while it is active.
+    """
 
     def describe(self, value: str) -> str:
-        """The chip."""
+        """Return the label of the active filter's chip."""
         return f"{self.label}：{dict(self.choices).get(value, value)}"
 
 
-OWN = ParameterFilter("own", "所管課", [("1", "自課のみ")])  # a department's menu asks for it (web.menu)
+OWN = ParameterFilter("own", "所管課", [("1", "自課のみ")])  # department staff's menu links set it (web.menu)
 
 
 @dataclass(frozen=True)
 class YearParameter(ParameterFilter):
-    """`?year=`: the fiscal year in which the date `field` lies."""
+    """The `?year=` filter, which keeps the rows whose date `field` lies in that fiscal year."""
 
     name: str = "year"
     label: str = "年度"
 
     def clean(self, text: str, view: Any) -> str | None:
-        """From the first era on."""
+        """Return `text` if it is a four-digit year no earlier than the first supported Japanese era, else None."""
         return text if re.fullmatch("[0-9]{4}", text) and FIRST_DAY.year <= int(text) < MAXYEAR else None
 
     def apply(self, rows: Any, value: Any) -> Any:
-        """From April to March."""
+        """Return the rows dated in the fiscal year `value`, from April to March."""
         days = fiscal_year.first_day(int(value)), fiscal_year.last_day(int(value))
         return rows.filter(**{f"{self.field}__range": days})
 
     def describe(self, value: str) -> str:
-        """The chip."""
         return fiscal_year.label(int(value))
 
 
 class DayParameter(ParameterFilter):
-    """A day that a link gives as 2026-12-27; the rows whose date `field` is not later."""
+    """A filter that keeps the rows whose date `field` is on or before a day given in the URL, such as 2026-12-27."""
 
     def clean(self, text: str, view: Any) -> date | None:
-        """From the first era on."""
+        """Parse an ISO date. Return None if it is invalid or outside the supported years."""
         try:
             day = date.fromisoformat(text)
         except ValueError:
@@ -102,46 +104,47 @@ class DayParameter(ParameterFilter):
         return day if FIRST_DAY.year < day.year < MAXYEAR - 1 else None
 
     def apply(self, rows: Any, value: Any) -> Any:
-        """That day included."""
         return rows.filter(**{f"{self.field}__lte": value})
 
     def describe(self, value: Any) -> str:
-        """The chip."""
         return f"{self.label}：{format_date(value)}まで"
 
 
 @dataclass(frozen=True)
 class SearchFilter(Filter):
-    """The search box; it finds its text in any of `fields`."""
+    """A list's search box, which keeps the rows that contain its text in any of `fields`."""
 
     name: str = "q"
     fields: tuple[str, ...] = ()
 
     def clean(self, text: str, view: Any) -> str | None:
-        """Without the spaces around it."""
+        """Strip the search text, and return None if it is blank."""
         return text.strip() or None
 
     def apply(self, rows: Any, value: Any) -> Any:
-        """A substring, in any case."""
+        """Return the rows that contain `value` in any searched field, ignoring case."""
         return rows.filter(reduce(or_, (Q((f"{name}__icontains", value)) for name in self.fields)))
 
 
 @dataclass(frozen=True)
 class LinkFilter(Filter):
-    """A row of `queryset` that a link from another page names; shown as a chip only while it holds."""
+    """A filter by one object of `queryset`, set by a link from another page.
+
+    It is shown as a chip only while active.
+    """
 
     queryset: QuerySet | None = None
     describe: Callable[[Any], str] = str
     key: str = "pk"
 
     def clean(self, text: str, view: Any) -> Any:
-        """The row."""
+        """Return the object of `queryset` whose key is `text`, or None."""
         key = parse_pk(text) if self.key == "pk" else text
         return None if key is None or self.queryset is None else self.queryset.filter(**{self.key: key}).first()
 
 
 def count_each(rows: QuerySet, conditions: Mapping[Any, Q]) -> dict[Any, int]:
-    """How many of `rows` meet each condition, in one query."""
+    """Return a dict from each condition's key to the number of rows that meet it, using one query."""
     counted = rows.aggregate(**{f"n{at}": Count("pk", filter=one) for at, one in enumerate(conditions.values())})
     return {key: counted[f"n{at}"] for at, key in enumerate(conditions)}
 
@@ -149,6 +152,6 @@ def count_each(rows: QuerySet, conditions: Mapping[Any, Q]) -> dict[Any, int]:
 def select_box(
     name: str, label: str, options: Iterable[tuple[str, str]], chosen: str, *, everything: str = ""
 ) -> dict[str, Any]:
-    """The context of ui/_select.html; `everything` is its first line."""
+    """Return the context for the drop-down template ui/_select.html. `everything` labels its "all" option."""
     shown = [(value, words, value == chosen) for value, words in options]
     return {"name": name, "label": label, "all": everything or f"すべての{label}", "options": shown}

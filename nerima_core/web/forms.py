@@ -19,23 +19,22 @@ ECHO = {"data-date-echo": reverse_lazy("date_echo"), "class": "w-date"}
 
 
 def textarea_widget(rows: int) -> forms.Textarea:
-    """A box for several lines."""
     return forms.Textarea(attrs={"rows": rows, "class": "in-t"})
 
 
 def date_field(label: str, **options: Any) -> WholeDateField:
-    """A day, with what was understood beside it."""
+    """Return a date form field that shows, beside its input, how the entered text was parsed."""
     return WholeDateField(label=label, widget=forms.TextInput(attrs=ECHO), **options)
 
 
 def textarea_field(label: str, rows: int = 3, **options: Any) -> forms.CharField:
-    """A text of several lines, no longer than a reason unless `validators` are given."""
+    """Return a multi-line text field, limited to the maximum length of a reason unless `validators` are given."""
     options.setdefault("validators", [reason_text])
     return forms.CharField(label=label, widget=textarea_widget(rows), **options)
 
 
 def field_of(column: models.Field, rows: int = 4, **options: Any) -> forms.Field | None:
-    """A model's field in the application's look; for `formfield_callback`."""
+    """Return the form field for a model field, with the project's widgets. Use it as a `formfield_callback`."""
     if isinstance(column, models.DateField):
         options |= {"form_class": WholeDateField, "widget": forms.TextInput(attrs=ECHO)}
     elif isinstance(column, models.TextField):
@@ -46,19 +45,21 @@ def field_of(column: models.Field, rows: int = 4, **options: Any) -> forms.Field
 
 
 class StepForm(ProjectForm):
-    """A form for one service; by itself that of a step which asks nothing."""
+    """The base form for a step that calls one service. Used directly, it is the form of a step without inputs."""
 
-    VALUES: Sequence[str] = ()  # the fields that the service takes together, as `values`
+    VALUES: Sequence[str] = ()  # the fields that are passed to the service together, as the dict `values`
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
+        """Return the cleaned data as the service's keyword arguments, with the `VALUES` fields nested
+        under `values`.
+        """
         given = dict(self.cleaned_data)
         values = {name: given.pop(name) for name in self.VALUES}
         return given | {"values": values} if self.VALUES else given
 
 
 class MoveDueForm(StepForm):
-    """回答期限の変更, also when what was closed goes on."""
+    """A form for a new reply deadline (回答期限) and its reason. It is also used to reopen a closed inquiry."""
 
     due_on = date_field("新しい回答期限")
     reason = textarea_field("理由")
@@ -66,7 +67,7 @@ class MoveDueForm(StepForm):
 
 @dataclass(frozen=True)
 class Section:
-    """入力らんの節: boxes under a heading that can be folded away."""
+    """A collapsible group of form fields under a heading."""
 
     heading: str
     fields: list[BoundField]
@@ -74,27 +75,30 @@ class Section:
 
 
 class TwoColumnForm(StepForm):
-    """A form in two columns, with sections that fold away and a note on characters that CP932 lacks."""
+    """A two-column form with collapsible sections and a warning about characters that CP932 cannot encode."""
 
-    # Heading and boxes of what is folded away; the other boxes stand above.
+    # The heading and field names of each collapsible section. The other fields are shown above the sections.
     SECTIONS: tuple[tuple[str, tuple[str, ...]], ...] = ()
     opens_all = False
 
     @property
     def lost_characters(self) -> list[str]:
-        """CP932にない文字 of what the boxes hold: they are kept here, a CP932 file shows 〓 in their place."""
+        """The characters in the form's values that CP932 cannot encode.
+
+        They are stored as entered, but a CP932 file shows 〓 in their place.
+        """
         values = [self[name].value() for name in self.fields]
         return lost_in_cp932(value for value in values if isinstance(value, str))
 
     @property
     def first_fields(self) -> list[BoundField]:
-        """The boxes that are always in view."""
+        """The visible fields that are in no collapsible section."""
         folded = {name for _, names in self.SECTIONS for name in names}
         return [field for field in self.visible_fields() if field.name not in folded]
 
     @property
     def sections(self) -> list[Section]:
-        """What is folded away; open where something is wrong."""
+        """The form's collapsible sections. A section starts open if it has an error or `opens_all` is set."""
         found = []
         for heading, names in self.SECTIONS:
             fields = [self[name] for name in names if name in self.fields and not self[name].is_hidden]
@@ -104,22 +108,24 @@ class TwoColumnForm(StepForm):
 
 
 class ReasonForm(TwoColumnForm):
-    """理由を書く操作."""
+    """A form that prompts only for the reason for an action."""
 
     reason = textarea_field("理由")
 
 
 class OptimisticLockForm(StepForm):
-    """A form about a row that somebody else may save meanwhile."""
+    """A form with a hidden `lock` counter, used to detect that somebody else has saved the row meanwhile."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @classmethod
     def of(cls, row: Model) -> dict[str, Any]:
-        """What the fields hold when the page opens: the row's columns of the same names."""
+        """Return the form's initial data: the row's values for the model fields that have a form field of the same
+        name.
+        """
         columns = {column.name for column in row._meta.concrete_fields}
         return {name: getattr(row, name) for name in cls.base_fields if name in columns}
 
 
 class TwoColumnLockForm(OptimisticLockForm, TwoColumnForm):
-    """The same in the layout of a case's forms."""
+    """A two-column form with optimistic locking."""

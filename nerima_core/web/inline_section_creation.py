@@ -1,6 +1,7 @@
-"""A small municipality adds a 課 in the form that needs it: a name typed beside the list is added with the step.
+"""Lets a user add a section (課) by entering its name beside a form's drop-down, which helps a small municipality.
 
-A form names such fields in `section_fields`; by default it is `department`. django/forms/field.html draws the input.
+The section is saved with the form's step. A form lists such fields in `section_fields`, by default `department`.
+django/forms/field.html renders the input.
 """
 
 from collections.abc import Callable
@@ -30,7 +31,9 @@ class NameForm(ProjectForm):
 
 
 def may_add(user: User) -> bool:
-    """Whoever does the office's work and keeps the chart too."""
+    """Return whether the user may add a section from a form: privacy office staff who may also edit the
+    organization.
+    """
     return rules.may(user, "edit_organization") and Role.OFFICE in user.roles_today
 
 
@@ -39,14 +42,19 @@ def _is_redirect(response: HttpResponseBase) -> bool:
 
 
 class NewSections:
-    """For one request: `run` its handler, and build its form with `form`."""
+    """A per-request helper that creates the sections (課) whose names were entered in a form.
+
+    Call the view's handler through `run`, and build the form through `form`.
+    """
 
     def __init__(self, request: SignedInRequest) -> None:
         self.request = request
-        self.added: dict[str, Department] = {}  # by their values in a list
+        self.added: dict[str, Department] = {}  # keyed by their values in the drop-down
 
     def run[Result](self, handler: Callable[[], Result], is_taken: Callable[[Any], bool] = _is_redirect) -> Result:
-        """What was added stays only if the step is taken."""
+        """Call `handler`, and roll back any section that it added unless `is_taken(result)` says that the step
+        succeeded.
+        """
         if not any(name.startswith(PREFIX) and text for name, text in self.request.POST.items()):
             return handler()
         with transaction.atomic():
@@ -59,7 +67,10 @@ class NewSections:
         return response
 
     def form[Form: forms.BaseForm](self, make: Callable[[], Form]) -> Form:
-        """`make` is called again after an addition, because a form reads its choices when it is built."""
+        """Build the form with `make`, creating and selecting any new section (課) whose name the user entered.
+
+        `make` is called again afterwards, because a form reads its choices when it is built.
+        """
         form = make()
         if not (fields := _section_fields(form)) or not may_add(self.request.user):
             return form
@@ -77,7 +88,7 @@ class NewSections:
                 data[name] = value
         for name, field in _section_fields(form).items():
             field.addition = {"name": PREFIX + form.add_prefix(name), "value": typed.get(name, ""), "note": NOTE}
-            if self.added:  # a page is drawn only where the addition is rolled back
+            if self.added:  # the form is rendered only on failure, which rolls the new sections back
                 field.widget.choices = [one for one in _flat(field) if str(one[0]) not in self.added]
             if name in faults:
                 _refuse(field, faults[name])
@@ -98,7 +109,7 @@ class NewSections:
 
 
 def adds_sections[Response: HttpResponseBase](view: Callable[..., Response]) -> Callable[..., Response]:
-    """For a function view, which gets its `NewSections` as `sections`."""
+    """Decorate a function view so that its forms can add sections (課). The view gets a `NewSections` as `sections`."""
 
     @wraps(view)
     def run[Result](request: SignedInRequest, *args: object, **kwargs: object) -> Response:
@@ -114,13 +125,16 @@ def _section_fields(form: forms.BaseForm) -> dict[str, Any]:
 
 
 def _flat(field: forms.Field) -> list[tuple[Any, Any]]:
-    """Its choices, without their groups."""
+    """Return the field's choices as a flat list, without option groups."""
     choices = field.widget.choices  # type: ignore[attr-defined]
     return [one for value, label in choices for one in (label if isinstance(label, list) else [(value, label)])]
 
 
 def _refuse(field: forms.Field, message: str) -> None:
-    """Whether or not something is chosen. `add_error` would validate the form before its view has finished it."""
+    """Make the field fail validation with `message`, whether or not it has a value.
+
+    `add_error` is not used, because it would validate the form before its view has finished setting it up.
+    """
 
     def validator(value: object) -> None:
         raise ValidationError(message)

@@ -1,6 +1,7 @@
-"""What every interview has: one page of plain questions, in groups, over a sheet's form.
+"""Shared parts of an interview: a page that presents a sheet's form as groups of plain questions.
 
-A file in fixtures/ declares the groups and questions; the head of fixtures/interview.toml explains their attributes.
+A file in fixtures/ declares the groups and questions. The comment at the top of fixtures/interview.toml explains their
+attributes.
 """
 
 import tomllib
@@ -34,7 +35,7 @@ class Choice:
 
 @dataclass(frozen=True, eq=False)
 class Question:
-    """Fields of the editor's form, or a choice."""
+    """An interview question, answered either in fields of the sheet's form or by picking one of its `choices`."""
 
     key: str
     ask: str
@@ -49,18 +50,23 @@ class Question:
     choices: Mapping[str, Choice] = field(default_factory=dict)
 
     def word(self, *fields: BoundField) -> str:
-        """The heading of its fields. A single one bears the question itself; its own label stays in its messages."""
+        """Return the question's text as the heading for its fields.
+
+        If there is exactly one field, make the question its label and the example its help text, and return "". Error
+        messages keep the field's own label.
+        """
         if len(fields) != 1:
             return localize(self.ask)
         fields[0].label, fields[0].help_text = localize(self.ask), localize(self.example)
         return ""
 
     def word_rows(self, *fields: BoundField) -> None:
-        """On the page, a field has a short label, and the question or its example as a help line."""
+        """Give the fields their short labels, and show the question or its example as the first field's help text."""
         for row in fields:
             row.label = row.field.label = self.labels.get(row.name, row.label)
             form = cast(WardFormMixin, row.form)
-            form.optional_notes = {row.name: ""} | form.optional_notes  # the page says once what is optional
+            # the page explains once which fields are optional
+            form.optional_notes = {row.name: ""} | form.optional_notes
         if len(fields) == 1:
             fields[0].label = fields[0].field.label = self.label or fields[0].label
             is_clear = self.example.startswith("例：") and not self.choices
@@ -81,11 +87,15 @@ class Group[Asked: Question]:
 
 @dataclass(frozen=True)
 class Block:
-    """A question as it is drawn. `heading` is empty where its first field bears the question.
+    """An interview question with its bound fields, ready to render.
 
-    `cause`: what called for the question. `shared`: which other sheets its answer fills, unless it `is_alone`.
-    `origins`: where a value was taken from, by field. `is_shut`: no answer has called for it yet.
-    `is_routine`: its folded fields are filled in by the product, and stay folded. `aid`: a template below it.
+    heading     empty if the first field's label is the question
+    cause       why the question is shown
+    shared      the other sheets that its answer also fills, unless `is_alone` is set
+    origins     by field name, where the value was taken from
+    is_shut     no answer has made the question necessary yet
+    is_routine  its collapsed fields are filled in automatically, and stay collapsed
+    aid         a template to show below it
     """
 
     question: Question
@@ -111,7 +121,7 @@ class Block:
 
     @property
     def folded_names(self) -> list[str]:
-        """A link that names one of these opens the fold."""
+        """The names of the collapsed fields. A link to one of them expands the collapsed part."""
         return [field.name for field in self.more]
 
     @property
@@ -128,27 +138,30 @@ class Block:
 
 
 def is_filled(field: BoundField) -> bool:
-    """Return whether it has a value or an error."""
+    """Return whether the field has a value or an error."""
     return bool(field.errors or (field.value() and str(field.value()).strip()))
 
 
 @dataclass(frozen=True)
 class Section:
-    """A group as it is drawn."""
+    """A group of interview questions, ready to render."""
 
     group: Group[Any]
     blocks: list[Block]
 
     @property
     def is_open(self) -> bool:
-        """A fold never hides an error, an answer, or a required field."""
+        """Whether the section starts expanded, which it does if it has an error, an answer or a required field."""
         return any(
             is_filled(field) or getattr(field, "need", "") for block in self.blocks for field in block.all_fields
         )
 
 
 def columns(groups: Iterable[Group[Any]], blocks: Iterable[Block]) -> list[list[Section]]:
-    """Lay a page out, and put its errors in the same order. A group or a column with nothing to ask is left out."""
+    """Arrange the questions into columns of sections, and reorder the forms' errors to match the page.
+
+    A group or a column without a question to show is left out.
+    """
     by_question = {block.question: block for block in blocks}
     sections: dict[int, list[Section]] = {}
     for group in groups:
@@ -166,7 +179,7 @@ def fixture(name: str) -> dict[str, Any]:
 
 
 def read_questions[Asked: Question](name: str, kind: type[Asked]) -> dict[str, Asked]:
-    """Those of a fixture, by key."""
+    """Return the questions declared in the TOML fixture `name`, by key."""
     known = {}
     for key, values in fixture(name)["questions"].items():
         choices = {code: Choice(**one) for code, one in values.get("choices", {}).items()}
@@ -175,7 +188,7 @@ def read_questions[Asked: Question](name: str, kind: type[Asked]) -> dict[str, A
 
 
 def read_groups[Asked: Question](name: str, known: Mapping[str, Asked]) -> dict[str, list[Group[Asked]]]:
-    """Those of a fixture, by the code of their kind of sheet."""
+    """Return the question groups declared in the TOML fixture `name`, by the code of their kind of sheet."""
     return {
         code: [Group(**group | {"questions": [known[key] for key in group["questions"]]}) for group in rows]
         for code, rows in fixture(name)["groups"].items()
@@ -183,12 +196,12 @@ def read_groups[Asked: Question](name: str, known: Mapping[str, Asked]) -> dict[
 
 
 def goes_on(request: HttpRequest) -> bool:
-    """Whether the main button was pressed: only then must the page be complete."""
+    """Return whether the user chose to continue rather than save and pause. Only then must the page be complete."""
     return request.POST.get("then") != "pause"
 
 
 def paused(request: HttpRequest) -> str:
-    """The route to go to after 保存して中断; empty after the main button."""
+    """If the user chose "save and pause" (保存して中断), queue a success message and return "home"; else return ""."""
     if goes_on(request):
         return ""
     messages.success(request, "下書きを保存しました。要対応の一覧から再開できます。")
@@ -196,7 +209,11 @@ def paused(request: HttpRequest) -> str:
 
 
 def keep_unread(request: HttpRequest, url: str, unread: Mapping[str, object], faulty: Sequence[str]) -> None:
-    """Keep for the page at `url` what its sheet cannot hold, by field. `faulty`: the labels of those to be mended."""
+    """Buffer the input that could not be saved to the sheet, so that the page at `url` can show it again.
+
+    `unread` maps field names to input; an empty one clears the buffer. `faulty` lists the labels of the fields that
+    need correcting, which a warning message names.
+    """
     user_id = cast(int, request.user.pk)
     if unread:
         form_buffers.keep(form_buffers.BufferKind.REVIEW, user_id, url, unread, at=timezone.now())
@@ -207,18 +224,21 @@ def keep_unread(request: HttpRequest, url: str, unread: Mapping[str, object], fa
 
 
 def unread_on(request: HttpRequest, *urls: str) -> dict[str, dict[str, Any]]:
-    """Return what `keep_unread` has kept, by the URL of its page."""
+    """Return the user's buffered input that could not be saved, as a dict from page URL to field values."""
     buffers = form_buffers.find(form_buffers.BufferKind.REVIEW, [cast(int, request.user.pk)], urls)
     return {buffer.name: buffer.fields for buffer in buffers}
 
 
 def note_draft(request: HttpRequest, url: str) -> None:
-    """Let Back lead to the page of the draft that was just created, and not to the empty one that created it."""
+    """Store a new draft's URL in the session, so that Back leads to the draft and not to the empty creation form."""
     request.session["created_draft"] = url
 
 
 def copy_source[Row: Model](request: HttpRequest, sheets: QuerySet[Row]) -> Row | None:
-    """Return the earlier sheet that 以前の案件から写す has chosen. Raises Http404 for one that is not offered."""
+    """Return the earlier sheet that `?copy=` selects to copy from (以前の案件から写す), or None without that parameter.
+
+    Raises Http404 if it is not among `sheets`.
+    """
     if "copy" not in request.GET:
         return None
     key = request.GET["copy"]
@@ -226,7 +246,10 @@ def copy_source[Row: Model](request: HttpRequest, sheets: QuerySet[Row]) -> Row 
 
 
 def choose_source(request: HttpRequest, rows: Iterable[tuple[int, str, str]]) -> HttpResponse:
-    """Respond with the earlier sheets to copy from, each given as its key, its name and a note."""
+    """Render the earlier sheets that match the `?earlier=` search, for the user to pick one to copy from.
+
+    Each of `rows` is a sheet's key, its name and a note.
+    """
     words = name_key(request.GET["earlier"])
     found = [(key, name, note) for key, name, note in rows if words in name_key(name + note)]
     return render(request, "web/interview_sources.html", {"rows": found})

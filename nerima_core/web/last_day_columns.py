@@ -1,4 +1,4 @@
-"""The column for the end of a setting's period."""
+"""The list column that shows the last day on which a setting is in force."""
 
 from django.db.models import Model
 
@@ -7,7 +7,10 @@ from nerima_core.web.columns import DATE, Column, ColumnKind
 
 
 def last_day_column(model: type[Model]) -> Column:
-    """The page shows the last day. Files and conditions keep the released heading, which means the day after."""
+    """Return a column that shows a row's last day in force, which is the day before `valid_to`.
+
+    Exports and filter conditions keep the released heading and the stored `valid_to`.
+    """
     return Column(
         last_day_label(model),
         lambda row: last_day(row.valid_to),

@@ -1,4 +1,4 @@
-"""A read-only table in the admin: listed by its staff list's columns, and a row shown in the sections of its sheet."""
+"""Read-only admin classes that reuse a staff list's columns, and group a row's fields as its sheet does."""
 
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
@@ -21,11 +21,11 @@ _INTERNAL = {*UNREAD_FIELDS, "position", "answers", "lowest", "highest", "moved"
 
 
 class ListAdmin(ReadOnlyAdmin):
-    """Every value is the text that the trail shows: in 和暦, and no link.
+    """A read-only admin that shows values as the audit trail does: as text, with era dates (和暦) and no links.
 
-    columns   the staff list's, but for those that its view computes; `list_display` names further fields
-    named_by  for a row without a name of its own: the versions whose newest gives it one, as `row_name`
-    sections  headings with field names; the other fields follow under `rest`
+    columns   the staff list's columns, except those that its view computes; `list_display` names further fields
+    named_by  for a row without a name of its own: its versions, the newest of which supplies `row_name`
+    sections  headings with field names; the other fields follow under the heading `rest`
     """
 
     columns: Sequence[Column] = ()
@@ -50,13 +50,13 @@ class ListAdmin(ReadOnlyAdmin):
         return self.list_select_related or [f"{name}__parent" if name == "department" else name for name in shown]
 
     def get_search_fields(self, request: HttpRequest) -> list[str]:
-        """The texts that the list shows, too."""
+        """Return `search_fields` plus the free-text fields that the list shows."""
         fields = {path: _field(self.model, path) for path in [*map(_path, self._columns), *self.list_display]}
         texts = [path for path, one in fields.items() if isinstance(one, CharField | TextField) and not one.choices]
         return [*self.search_fields, *texts]
 
     def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
-        """A day also finds the versions that were in force on it."""
+        """Search as usual and, if the term is a single date, also return the versions in force on that day."""
         found, has_duplicates = super().get_search_results(request, queryset, search_term)
         with suppress(wareki.DateTextError):
             typed = wareki.parse(search_term)
@@ -80,7 +80,10 @@ class ListAdmin(ReadOnlyAdmin):
 
 
 class VersionAdmin(ListAdmin):
-    """The staff page of an activity or a file shows the version of one day, so the link names the version's own."""
+    """A read-only admin for the versions of an activity or a file.
+
+    Their staff page shows the version in force on one day, so the link to a past or future version sets `?as_of=`.
+    """
 
     def get_staff_url(self, user: User, row: Model) -> str:
         url = super().get_staff_url(user, row)
@@ -91,7 +94,7 @@ class VersionAdmin(ListAdmin):
 
 
 def column_cell(model: type[Model], column: Column) -> Callable[[Model], str]:
-    """For `list_display`; it sorts where the column is a field."""
+    """Return a `list_display` callable for the column, sortable if the column is a model field."""
     return text_cell(column.label, column.text, _path(column) if _field(model, _path(column)) else None)
 
 

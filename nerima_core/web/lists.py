@@ -1,4 +1,4 @@
-"""The list page: permission, search, filters, 基準日, ordering, paging, columns, export and batch printing."""
+"""The generic list view, with permissions, search, filters, as-of date (基準日), ordering, paging and export."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -41,19 +41,21 @@ _EXPORT_CHUNK = 500
 
 
 class ListView(PageMixin, generic.base.ContextMixin, generic.View):
-    """A list, drawn by ui/list.html or a template that extends it. Saved lists need nothing: the frame offers them.
+    """The base view for list pages, rendered by ui/list.html or a template that extends it.
 
-    queryset     its rows, of which the user sees those that `permission` allows (view_<model> unless told)
-    caption      what the rows are and their order, for screen readers; formatted with `view` and `day` (the 基準日)
-    department   the path to the rows' department, or an expression; gives the columns 部 and 実施機関. Found in a
-                 column that shows a department's name, unless told
-    has_as_of    whether it asks for a 基準日, which is `self.day`
-    only         the fields that the page reads, where the rows are wide
-    exportable   whether it offers files and a choice of columns
-    clearable    whether it offers 「条件をすべて解除」
-    counts       the rows behind a chip, by its filter's name and its value; set while paginating
-    create       the route and the label of the button that adds a row
-    start        the same for an empty list to begin with, where the template draws its own button
+    Saved lists need no code in the view: the page frame provides them.
+
+    queryset     the rows, of which the user sees those that `permission` allows (view_<model> by default)
+    caption      describes the rows and their order for screen readers; formatted with `view` and `day`
+    department   the path to the rows' department, or an expression; adds the division (部) and organ (実施機関)
+                 columns. By default it is taken from a column that shows a department's name
+    has_as_of    whether the page prompts for an as-of date (基準日), which is then `self.day`
+    only         the fields that the page reads, for models with wide rows
+    exportable   whether the list can be exported and its columns chosen
+    clearable    whether the page has a "clear all filters" link (条件をすべて解除)
+    counts       the number of rows for each chip, by filter name and value; set while paginating
+    create       the URL name and the label of the button that adds a row
+    start        like `create`, but only for the empty list's hint, where the template renders its own button
     """
 
     template_name = "ui/list.html"
@@ -76,9 +78,9 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     is_importable = False
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        """The page; with `?export=` all its pages as a file, and with `?format=json` for a program."""
+        """Render the list page, or return the rows of all pages as a file (`?export=`) or as JSON (`?format=json`)."""
         rows, errors = self.listed, list(self.query.errors.values())
-        if panels.APPLY in request.GET and not errors:  # the form sends hundreds of empty fields
+        if panels.APPLY in request.GET and not errors:  # shorten the URL: the form sends hundreds of empty fields
             return HttpResponseRedirect(request.path + panels.url(self.query))
         if self.exportable and list_exports.asks_json(request):
             errors += [self.as_of.error] if self.as_of.error else []
@@ -94,43 +96,43 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     # The rows
 
     def get_queryset(self) -> Any:
-        """All that the user may see."""
+        """Return all the rows that the user may see."""
         permission = self.permission or f"view_{self.queryset.model._meta.model_name}"
         return rules.permitted(self.queryset.all(), self.user, permission)
 
     def filter_queryset(self, rows: Any) -> Any:
-        """Those that the query string asks for."""
+        """Return the rows narrowed by the view's filters in the query string."""
         return self.apply_filters(rows)
 
     def apply_filters(self, rows: Any, without: Sequence[str] = ()) -> Any:
-        """Each filter that holds, but those named."""
+        """Apply each active filter to the rows, except those named in `without`."""
         for one in self.filters:
             if one.name in self.values and one.name not in without:
                 rows = getattr(self, f"filter_{one.name}", one.apply)(rows, self.values[one.name])
         return rows
 
     def filter_own(self, rows: Any, value: str) -> Any:
-        """For `web.filters.OWN`: what the user's departments own or provide."""
+        """Return the rows that the user's departments own or provide. This implements `web.filters.OWN`."""
         departments = self.user.department_ids_today
         return rows.filter(rows.model.owned_by(departments) | rows.model.provided_by(departments))
 
     def get_rows(self) -> Any:
-        """A queryset or a list, filtered and in order."""
+        """Return the rows after the view's filters and default ordering, as a queryset or a list."""
         rows = self.filter_queryset(self.get_queryset())
         return rows.order_by(*self.ordering) if self.ordering else rows
 
     @cached_property
     def query(self) -> ListQuery:
-        """What the query string asks of the columns of `get_rows`."""
+        """The query string's column conditions, sort order and column choice, bound to the rows of `get_rows`."""
         rows, columns = self.get_rows(), self.get_columns()
         every = [*columns, *self._department_columns(rows, columns)]
-        # In the request itself, because the page's links and its export read it too.
+        # Replace old column names in the request itself, because the page's links and its export read it too.
         self.request.GET = with_present_names(self.request.GET, every)  # type: ignore[assignment]
         return ListQuery(self.request.GET, every, rows, self)
 
     @cached_property
     def listed(self) -> Any:
-        """The rows of all pages."""
+        """The filtered and sorted rows, before pagination."""
         return self.query.result()
 
     def _department_columns(self, rows: Any, columns: Sequence[Column]) -> list[Column]:
@@ -143,40 +145,43 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         ]
 
     def with_details(self, rows: Any) -> Any:
-        """With what the columns read, where `paginate` adds that to the rows of a page alone."""
+        """Return the rows with the extra data that the columns read, for an export.
+
+        Override this if `paginate` adds that data to one page's rows only.
+        """
         return rows
 
     def paginate(self, rows: Any) -> ListPage:
-        """The page that `?page=` asks for."""
+        """Return the page of rows that `?page=` selects."""
         return page_of(self.request, rows.only(*self.only) if self.only else rows)
 
     def present(self, rows: Iterable[Any]) -> Iterable[Any]:
-        """What the columns read, where that is not the row itself."""
+        """Return the objects that the columns read: by default, the rows themselves."""
         return rows
 
     def get_columns(self) -> Sequence[Column]:
-        """Of the page and of its files."""
+        """Return the columns of the list page and of its exports."""
         return self.columns
 
     def get_column_sets(self) -> dict[str, list[str]]:
-        """By the label of a link, the columns that it shows beside the main one."""
+        """Return the preset column choices: a dict from a link's label to the columns shown beside the main one."""
         return {}
 
     # The query string
 
     @cached_property
     def as_of(self) -> AsOf:
-        """基準日, as typed and as understood."""
+        """The request's as-of date (基準日), both as entered and as parsed."""
         return requested_date(self.request)
 
     @property
     def day(self) -> date:
-        """The day that the list shows."""
+        """The day that the list shows: the as-of date if the list has one, else today."""
         return self.as_of.day if self.has_as_of else self.today
 
     @cached_property
     def values(self) -> dict[str, Any]:
-        """The filters that hold, by name."""
+        """The cleaned values of the active filters, by filter name."""
         given = [(one, text) for one in self.filters if (text := self.request.GET.get(one.name))]
         return {one.name: value for one, text in given if (value := one.clean(text, self)) is not None}
 
@@ -185,13 +190,13 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return {}
 
     def choices_of(self, one: Filter) -> Choices:
-        """Read once, to validate and to show."""
+        """Return the filter's choices, cached so that validation and rendering read them only once."""
         if one.name not in self._choices:
             self._choices[one.name] = one.get_choices(self)
         return self._choices[one.name]
 
     def url_with(self, **changed: str) -> str:
-        """This list with filters changed, or without them for ""."""
+        """Return this list's query string with the given filters changed. The value "" removes a filter."""
         kept = [*self.values, *(["as_of"] if self.has_as_of else [])]
         query = {one: self.request.GET.get(one, "") for one in kept} | changed
         return f"?{urlencode([*((one, text) for one, text in query.items() if text), *self.query.kept])}"
@@ -199,7 +204,9 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     # The page
 
     def get_frame(self, page: ListPage) -> dict[str, Any]:
-        """What ui/list.html shows around the rows."""
+        """Return the context for what ui/list.html shows around the rows: title, count, filters, pager and export
+        links.
+        """
         search = next((one for one in self.filters if isinstance(one, SearchFilter)), None)
         empty = {} if page.rows else self._how_to_begin() | self.get_empty()
         frame = {
@@ -240,7 +247,10 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return self.query.rows.count() if isinstance(self.query.rows, QuerySet) else len(self.query.rows)
 
     def _caption(self) -> str:
-        """Where the list is sorted, with that order in place of its own."""
+        """Return the table's caption.
+
+        If the user has sorted the list, it names that order instead of the default one.
+        """
         caption = self.caption.format(view=self, day=format_date(self.day))
         if not (order := panels.order_words(self.query)):
             return caption
@@ -248,19 +258,19 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return f"{'、'.join(what)}。{order}。"
 
     def get_status(self) -> int:
-        """422 where a list has a form of its own that is refused."""
+        """Return the response's HTTP status. Override it to return 422 when a list's own form is invalid."""
         return 200
 
     def get_count(self, page: ListPage) -> str:
-        """Beside the heading."""
+        """Return the row count with its unit, as shown beside the heading."""
         return f"{page.total:,}{self.unit}"
 
     def is_filtered(self) -> bool:
-        """Whether there is a filter to clear."""
+        """Return whether any filter is active."""
         return bool(self.values)
 
     def get_selects(self) -> list[dict[str, Any]]:
-        """The drop-downs."""
+        """Return the template context of each drop-down filter."""
         boxes = []
         for one in self.filters:
             if isinstance(one, SelectFilter):
@@ -270,7 +280,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return boxes
 
     def get_chips(self) -> list[dict[str, Any]]:
-        """The links that switch a filter on or off: `label`, `url`, `pressed`."""
+        """Return the links that switch a filter on or off, each as a dict with `label`, `url` and `pressed`."""
         chips = []
         for one in self.filters:
             chosen = self.values.get(one.name, "")
@@ -284,21 +294,26 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return chips
 
     def get_chip_label(self, name: str, value: str, label: str) -> str:
-        """With the number of its rows, where `counts` has it; that knows nothing of the columns' conditions."""
+        """Return a filter chip's label, with its row count if `counts` has one.
+
+        The count is omitted while column conditions apply, because `counts` ignores them.
+        """
         is_counted = (name, value) in self.counts and not self.query.conditions
         return f"{label} {self.counts[name, value]:,}件" if is_counted else label
 
     def get_hidden_filters(self) -> list[tuple[str, str]]:
-        """The filters that the search form sends along, because it has no field for them."""
+        """Return (name, value) for the active filters that the search form must resend as hidden fields."""
         hidden = [one.name for one in self.filters if isinstance(one, ChipFilter | LinkFilter | ParameterFilter)]
         return [(name, self.request.GET[name]) for name in hidden if name in self.values]
 
     def get_empty(self) -> dict[str, str]:
-        """Other words for a list without rows: `title`, `why`, and `url` and `action` of a link."""
+        """Return overrides for the empty list's message: `title`, `why`, and a link's `url` and `action`."""
         return {}
 
     def _how_to_begin(self) -> dict[str, str]:
-        """For a list that is empty without any filter, to a user who may add to it."""
+        """Return the hint and link for adding the first row; `{}` if the list is filtered or the user
+        may not add one.
+        """
         route, label = self.start or self.create or ("", "")
         if self.request.GET or not route or not rules.may(self.user, route):
             return {}
@@ -308,23 +323,26 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return {"why": why, "url": reverse(route), "action": "新規に登録"}
 
     def nothing_on_the_day(self, title: str) -> dict[str, str]:
-        """For `get_empty`, where the 基準日 may be the reason."""
+        """Return an empty-list message that names the as-of date (基準日) and links to the unfiltered list.
+
+        Return `{}` if the request has no query string. Meant for `get_empty`.
+        """
         if not self.request.GET:
             return {}
         return {"title": title, "why": f"基準日は{format_date(self.day)}です。", "url": "?", "action": "条件を解除"}
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
-        """What the list's own template shows besides."""
+        """Return extra context for the list's own template."""
         return {}
 
-    # The file
+    # The export
 
     def get_export_title(self) -> str:
-        """The beginning of the file's name."""
+        """Return the start of the exported file's name."""
         return self.title
 
     def export(self, rows: Any) -> HttpResponse:
-        """All rows, in the columns that the page shows."""
+        """Return the response that exports all the rows, in the columns that the page shows."""
         rows = self.with_details(rows)
         each = rows.iterator(_EXPORT_CHUNK) if isinstance(rows, QuerySet) else rows
         columns = [column.for_export() for column in self.query.with_cells()]
@@ -332,7 +350,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return list_exports.answer(self.request, replace(export, conditions=self.get_conditions), rows)
 
     def get_conditions(self) -> list[tuple[str, str]]:
-        """What a file says of how its rows were chosen."""
+        """Return the (label, text) lines in which an export records the list's name, date and active filters."""
         chosen = [
             *(f"{box['label']}：{words}" for box in self.get_selects() for _, words, is_on in box["options"] if is_on),
             *(chip["label"] for chip in self.get_chips() if chip["pressed"]),

@@ -1,6 +1,6 @@
-"""The main menu (主なメニュー): its seven entries, the pages under each, and which pages belong to a list.
+"""The main menu (主なメニュー): its seven entries, the pages under each, and which routes belong to each list.
 
-An app's urls.py says the latter with `in_menu`. `web.role_menus` picks the pages of each role.
+An app's urls.py assigns routes to lists with `in_menu`. `web.role_menus` picks the pages of each role.
 """
 
 from collections import defaultdict
@@ -16,7 +16,9 @@ _ENTRIES_OF: dict[str, list[str]] = defaultdict(list)
 
 @dataclass(frozen=True)
 class Page:
-    """A top-level page: its label, a shorter one under its entry, and its route if that is not its action."""
+    """A top-level page: its label, a shorter label for the submenu, and its URL name if that differs
+    from its action.
+    """
 
     label: str
     short: str = ""
@@ -25,13 +27,16 @@ class Page:
 
 @dataclass(frozen=True)
 class MenuEntry:
-    """A line of the menu. It leads to the first of its `pages` (actions), and lists them while one is open."""
+    """An entry of the main menu.
+
+    It links to the first of its `pages` (action names), and lists them while one is open.
+    """
 
     label: str
-    short: str  # for the narrow rail
+    short: str  # the label in the narrow sidebar
     icon: str
     pages: tuple[str, ...]
-    others: tuple[str, ...] = ()  # folded under その他の一覧
+    others: tuple[str, ...] = ()  # collapsed under "other lists" (その他の一覧)
 
     @property
     def all_pages(self) -> tuple[str, ...]:
@@ -43,25 +48,29 @@ class MenuEntry:
 
 
 def in_menu(entries: str, *patterns: URLPattern) -> list[URLPattern]:
-    """`patterns`, whose pages mark the list of this action as current; of several, the first that a user has."""
+    """Register the URL patterns as belonging to the lists named in `entries`, and return the patterns.
+
+    `entries` is a space-separated string of actions. On those pages the menu highlights the first that the user may
+    open.
+    """
     for pattern in patterns:
         _ENTRIES_OF[pattern.name or ""].extend(entries.split())
     return list(patterns)
 
 
 def entries_of(page: str) -> set[str]:
-    """The actions of the lists that the route `page` belongs to."""
+    """Return the route name `page` and the actions of the lists that it belongs to, as a set."""
     return set(lists_of(page))
 
 
 def lists_of(page: str) -> list[str]:
-    """`page` itself, then its lists in the order of `in_menu`."""
+    """Return the route name `page`, followed by the lists that it belongs to in the order given to `in_menu`."""
     get_resolver().url_patterns  # noqa: B018  imports the URLconf, which calls `in_menu`
     return [page, *_ENTRIES_OF.get(page, ())]
 
 
 def routes_of(*lists: str) -> set[str]:
-    """The actions of these lists and of the routes that belong to them."""
+    """Return the actions of these lists and of all the routes that belong to them."""
     return {action for action in RULES if not entries_of(action).isdisjoint(lists)}
 
 
@@ -172,5 +181,7 @@ MENU = (
 
 
 def query_of(page: str, roles: frozenset[str]) -> str:
-    """What the menu's link to a page asks for: a department begins with its own rows."""
+    """Return the query string for a menu link: "?own=1" on a register if the user has only department
+    roles, else "".
+    """
     return "?own=1" if page in REGISTERS and roles <= {Role.CLERK, Role.HEAD} else ""

@@ -1,7 +1,7 @@
-"""The menu's count of tasks, kept in a signed cookie: a page that has it neither counts nor fetches it.
+"""The menu's count of tasks, cached in a signed cookie so that pages need not compute or fetch it.
 
-It is what the user's last home found, less the tasks on whose pages they have taken a step since. It may be half an
-hour old. A cookie needs no query, and holds on every host.
+The count is what the home page last found, less the tasks on whose pages the user has since taken a step. It may be
+half an hour old. A cookie needs no query, and works on every host.
 """
 
 import time
@@ -28,33 +28,42 @@ _SETTLES = "settles_a_task"
 class _Count(NamedTuple):
     total: int
     counted_at: int
-    pages: list[list[int]]  # of each task, the checksums of its case's path and its form's
+    pages: list[list[int]]  # for each task, the checksums of the paths of its case and its form
 
 
 def remember(request: HttpRequest, total: int, urls: Iterable[Iterable[str]]) -> None:
-    """Show `total` on this page and the following ones. `urls`: of each task, where it is settled."""
+    """Record `total` as the menu's task count for this page and the following ones.
+
+    `urls` lists, for each task, the pages on which it can be completed.
+    """
     pages = [[_checksum(url) for url in its if url] for its in urls]
     setattr(request, _ATTRIBUTE, _Count(total, int(time.time()), pages[:_MOST_TASKS]))
 
 
 def keep(request: HttpRequest) -> None:
-    """This write settles no task, as when an interview saves an answer."""
+    """Mark the request as completing no task, so that the menu's count stays, as when an interview saves an answer."""
     setattr(request, _KEEPS, True)
 
 
 def settle(request: HttpRequest) -> None:
-    """This write is a step although its route otherwise only edits, as when a review's page returns a filing."""
+    """Mark the request as a step that may complete a task, although its route normally only edits.
+
+    An example is a review page that returns a filing to its department.
+    """
     setattr(request, _SETTLES, True)
 
 
 def known(request: HttpRequest) -> int | None:
-    """The count that this request or a recent one has remembered; None where the page has to fetch it."""
+    """Return the task count from this request or from a recent cookie; None if the page has to fetch it."""
     count = getattr(request, _ATTRIBUTE, None) or _stored(request)
     return count.total if count else None
 
 
 def store(request: HttpRequest, response: HttpResponse, writes: RequestWrites) -> None:
-    """Store a remembered count, or take a task off the stored one for a step that the audit trail confirms."""
+    """Write the task count to the response's cookie, if it was just counted or a step has lowered it.
+
+    A step lowers it only if the audit trail confirms the step's writes.
+    """
     count = getattr(request, _ATTRIBUTE, None)
     if is_step(request, response) and (lowered := _after_step(request, response)) and writes.were_kept():
         count = lowered
@@ -65,7 +74,10 @@ def store(request: HttpRequest, response: HttpResponse, writes: RequestWrites) -
 
 
 def is_step(request: HttpRequest, response: HttpResponse) -> bool:
-    """Whether the request may have settled a task: it redirects, as a refusal may too, and is no mere edit."""
+    """Return whether the request may have completed a task: it is a write that redirects, and not a mere edit.
+
+    A rejected request may redirect too, so this does not prove success.
+    """
     if request.method in {"GET", "HEAD"} or not response.has_header("Location") or hasattr(request, _KEEPS):
         return False
     rule = RULES.get(request.resolver_match.url_name or "") if request.resolver_match else None
@@ -74,7 +86,10 @@ def is_step(request: HttpRequest, response: HttpResponse) -> bool:
 
 
 def _after_step(request: HttpRequest, response: HttpResponse) -> _Count | None:
-    """Without the task of the step's form, or else of the page to which it returns; None where there is none."""
+    """Return the stored count less the task that this step completed, or None if no task matches.
+
+    The task is matched by the request's path, or else by the redirect's target.
+    """
     count = _stored(request)
     for url in (request.path, response["Location"]):
         if count and (done := next((its for its in count.pages if _checksum(url) in its), None)):
@@ -96,6 +111,6 @@ def _checksum(url: str) -> int:
 
 
 def _salt(request: HttpRequest) -> str:
-    """A count holds for one user with the same role assignments, on one day."""
+    """Return a signing salt that ties the cookie to the user, the user's role assignments and today's date."""
     assignments = [one.pk for one in getattr(request.user, "assignments_today", [])]
     return f"nerima_core.web.menu_counts {request.user.pk} {assignments} {timezone.localdate()}"

@@ -1,4 +1,4 @@
-"""Where a page stands for a user: the marked line of the menu, the way from there, and the pages below it."""
+"""Renders the main menu, and finds a page's position in it: highlighted item, breadcrumbs and related pages."""
 
 from dataclasses import dataclass
 from functools import lru_cache
@@ -9,12 +9,15 @@ from django.urls import reverse
 from nerima_core.web.menu import PAGES, lists_of, query_of
 from nerima_core.web.role_menus import allowed_pages, menu_of, parents_of
 
-_WITH_OWN_BUTTON = {"finding_list"}  # on its parent
+_WITH_OWN_BUTTON = {"finding_list"}  # its parent page already has a button for it
 
 
 @dataclass(frozen=True)
 class MenuPosition:
-    """`current` is the action that the menu marks; `crumb` and `related` are HTML, of a top-level page only."""
+    """A page's position in the menu.
+
+    `current` is the action that the menu highlights. `crumb` and `related` are HTML, set only for a top-level page.
+    """
 
     current: str = ""
     crumb: str = ""
@@ -23,7 +26,10 @@ class MenuPosition:
 
 @lru_cache(maxsize=2048)
 def place_of(route: str, roles: frozenset[str], off: frozenset[str] = frozenset()) -> MenuPosition:
-    """A page outside the menu marks the line from which it is reached."""
+    """Return the route's position in the menu of these roles, with the features in `off` switched off.
+
+    A page outside the menu highlights the item from which it is reached.
+    """
     parents = parents_of(roles, off)
     lists = [page for page in lists_of(route) if page in allowed_pages(roles, off)]
     if not lists:
@@ -44,7 +50,7 @@ def place_of(route: str, roles: frozenset[str], off: frozenset[str] = frozenset(
 
 @lru_cache(maxsize=512)
 def rendered_menu(roles: frozenset[str], off: frozenset[str], current: str, count: int | None) -> str:
-    """The menu, rendered once for the same roles, modules, page and count. Without a count, the page fetches it."""
+    """Return the main menu's HTML, cached per combination of arguments. If `count` is None, the page fetches it."""
 
     def links(pages: tuple[str, ...]) -> list[tuple[str, str, bool]]:
         return [(PAGES[page].short or PAGES[page].label, _url(page, roles), page == current) for page in pages]

@@ -1,7 +1,7 @@
-"""Whoever approves, approves what they saw: the version that a page carries, and what has changed since.
+"""Detects changes made since a page was shown, so that an approver approves exactly what they saw.
 
-The version is the position in the page token (`history.page_tokens`): the last link of the audit trail when the request
-began, and so never newer than what the page shows. Links are numbered in the order of the commits.
+A page's version is the position in its page token (`history.page_tokens`): the last link of the audit trail when the
+request began, and so never newer than what the page shows. Links are numbered in the order of the commits.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
@@ -25,17 +25,24 @@ from nerima_core.organization.middleware import page_action
 from nerima_core.organization.permissions.version_checked_actions import SHOWN
 from nerima_core.web.routes import Route
 
-IsKnown = Callable[[Any], bool]  # of a row's last history row: whether the user needs no telling of it
+# takes a row's last history row, and returns whether the user already knows of that change
+IsKnown = Callable[[Any], bool]
 
 
 def step_path(request: HttpRequest, route: Route | None = None) -> str:
-    """What the token of a form is signed for; empty unless its action checks the version. `route`: as below."""
+    """Return the path that a form's page token is signed for, or "" if its action does not check the page version.
+
+    Pass `route` for a form embedded in another page.
+    """
     is_routed = route or request.resolver_match  # an error page may have none
     return (route or request).path if is_routed and _action(request, route) in SHOWN else ""
 
 
 def is_required(request: HttpRequest, route: Route | None = None) -> bool:
-    """Whether the request must carry the version of its page. `route`: of a form inside another page."""
+    """Return whether the request is a POST whose action checks the page version.
+
+    Pass `route` for a form embedded in another page.
+    """
     return request.method == "POST" and _action(request, route) in SHOWN
 
 
@@ -46,7 +53,10 @@ def _action(request: HttpRequest, route: Route | None) -> str:
 def check(
     request: HttpRequest, rows: Iterable[Model], route: Route | None = None, is_known: IsKnown = lambda entry: False
 ) -> None:
-    """Raise StalePage if `rows` or their parts differ from the version sent. What was changed back does not."""
+    """Raise StalePage if `rows` or their related rows have changed since the submitted page was shown.
+
+    A change that was reverted does not count. Nothing is checked unless the action requires it.
+    """
     if not is_required(request, route):
         return
     opening = page_tokens.sent_opening(request)
@@ -68,10 +78,11 @@ def check(
 
 @contextmanager
 def guard(request: HttpRequest, get_rows: Callable[[], Iterable[Model]], route: Route | None = None) -> Iterator[None]:
-    """Around a service: roll it back and raise StalePage if facts differ, or somebody wrote before it had its locks.
+    """Wrap a service call, rolling it back with StalePage if the rows have changed since the page was shown.
 
-    The check comes last, under the locks that the service took in its own order. It does not see the service's
-    writes, which get their links at the commit.
+    A FactsChanged from the service also becomes StalePage. Nothing is checked unless the action requires it.
+    The check comes last, under the locks that the service took in its own order. It does not see the service's own
+    writes, which get their audit links at the commit.
     """
     if not is_required(request, route):
         yield
@@ -86,7 +97,9 @@ def guard(request: HttpRequest, get_rows: Callable[[], Iterable[Model]], route: 
 
 
 def _part(request: HttpRequest, name: str) -> Relation:
-    """A part that has a rule of its own counts only where the user may see it."""
+    """Return the Relation for "app.Model.field", limited to the rows that the user may see if the model has a view
+    rule.
+    """
     label, _, key = name.rpartition(".")
     model = apps.get_model(label)
     if (action := f"view_{model._meta.model_name}") not in rules.RULES:
@@ -98,7 +111,10 @@ def _part(request: HttpRequest, name: str) -> Relation:
 def _differences(
     model: type[Model], keys: Collection[int], written: set[int], parents: set[str], is_known: IsKnown
 ) -> Iterator[changes.Change]:
-    """Of each row with a `written` history row: the last of these against the one before the first."""
+    """Yield the field changes that the history rows in `written` made to the rows with the primary keys `keys`.
+
+    For each row, the last of those history rows is compared with the one before the first.
+    """
     trail = model.history.order_by("history_id")  # type: ignore[attr-defined]
     before, after = {}, {}
     for entry in trail.filter(id__in=trail.filter(id__in=keys, history_id__gte=min(written)).values("id")):

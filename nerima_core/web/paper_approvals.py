@@ -1,4 +1,4 @@
-"""The page that asks the only officer for a 決裁 on paper, and then repeats the request with all that was typed."""
+"""The page on which a sole officer records an approval (決裁) obtained on paper, and resubmits the original form."""
 
 from typing import cast
 
@@ -20,12 +20,17 @@ from nerima_core.web.service_views import ServiceStep
 
 
 def confirmation_field() -> forms.BooleanField:
-    """`is_day_confirmed`, which follows the field of a 決裁日. It is hidden until `show_confirmation`."""
+    """Return the `is_day_confirmed` checkbox that follows an approval date (決裁日), hidden until
+    `show_confirmation`.
+    """
     return forms.BooleanField(label="決裁日に誤りがないことを確認した", required=False, widget=forms.HiddenInput)
 
 
 def show_confirmation(form: forms.BaseForm, day_field: str) -> None:
-    """Before rendering: once the day was asked about, and for as long as the answer is ticked."""
+    """Unhide the checkbox that confirms the approval date, if the date was questioned or the checkbox is ticked.
+
+    Call this before rendering the form.
+    """
     if "is_day_confirmed" in form.fields and (form.has_error(day_field, UNCONFIRMED) or form["is_day_confirmed"].data):
         form.fields["is_day_confirmed"].widget = forms.CheckboxInput()
 
@@ -41,7 +46,7 @@ class PaperApprovalForm(ProjectForm):
         show_confirmation(self, "paper_approved_on")
 
     def ask(self, question: str) -> None:
-        """Show what the service asks about the day."""
+        """Show the service's question about the approval date as a field error, with a checkbox to confirm the date."""
         self.add_error("paper_approved_on", forms.ValidationError(question, UNCONFIRMED))
         show_confirmation(self, "paper_approved_on")
 
@@ -54,7 +59,7 @@ class PaperApprovalForm(ProjectForm):
 
 
 def sent_approval(request: HttpRequest) -> PaperApproval | None:
-    """Return the approval that the request names; None where it names none, or one that its form refuses."""
+    """Return the on-paper approval submitted with the request, or None if it is missing or invalid."""
     form = PaperApprovalForm(request)
     if not form.is_valid():
         return None
@@ -63,14 +68,17 @@ def sent_approval(request: HttpRequest) -> PaperApproval | None:
 
 
 class PaperApprovalMixin(ServiceStep):
-    """Gives the step's service the argument `on_paper`."""
+    """A mixin that passes the submitted on-paper approval to the step's service, as `on_paper`."""
 
     def call_service(self, **arguments: object) -> object:
         return super().call_service(on_paper=sent_approval(self.request), **arguments)
 
 
 def ask_for_approval(request: HttpRequest, missing: PaperApprovalMissing) -> HttpResponse:
-    """Render the page that asks for it. The service's transaction has been rolled back."""
+    """Render the page (422) that prompts for an on-paper approval and carries the original POST data along.
+
+    The service's transaction has been rolled back by then.
+    """
     form = PaperApprovalForm(request)
     if missing.problem and form.is_bound:
         form.ask(missing.problem)

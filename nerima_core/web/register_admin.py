@@ -1,4 +1,4 @@
-"""What a register's admin shares with its staff pages: printing, export, and the way to the import."""
+"""An admin mixin that gives a register the printing, export and import link of its staff pages."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -28,13 +28,15 @@ from nerima_core.web.batches import print_rows
 
 
 class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
-    """Stands before ReadOnlyAdmin or ReferenceAdmin, whose rows in sight are all that it prints and exports.
+    """An admin mixin that adds printing, export and an import link to a register's table.
+
+    Put it before ReadOnlyAdmin or ReferenceAdmin. It prints and exports only the rows that these let the user see.
 
     register     the code in exchange.registers; empty for a table without export and import
-    lookup       from the register's rows to this table's, where they differ
-    print_route  the staff page that prints one row, and so the permission; empty for a table without a sheet
-    paper_paths  from this table's rows to those of `get_printable`
-    batch        prints many rows as the staff's list does; else each row's `sheet` is printed, or taken as it was kept
+    lookup       the lookup from the register's rows to this table's, if they differ
+    print_route  the URL name that prints one row, which is also the permission; empty for a table without a sheet
+    paper_paths  the lookups from this table's rows to those of `get_printable`
+    batch        prints many rows as the staff list does; else each row's `sheet` is printed, or its stored copy used
     """
 
     register = print_route = sheet = ""
@@ -51,14 +53,14 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
         return bool(self.print_route) and rules.may(request.user, self.print_route)
 
     def get_printable(self, user: Any, rows: QuerySet[Any]) -> QuerySet[Any]:
-        """What is printed for `rows`, as far as `user` may."""
+        """Return the objects to print for `rows`, limited to those that `user` may print."""
         return rules.permitted(rows, user, self.print_route)
 
     def get_sheet_code(self, row: Any) -> str:
         return self.sheet
 
     def get_print_link(self, row: Any) -> tuple[str, str]:
-        """Label and URL."""
+        """Return the label and the URL of the link that prints the row."""
         return "様式を印刷", reverse(self.print_route, args=[row.pk])
 
     def get_print_links(self, user: User, rows: Sequence[Model]) -> dict[int, list[Link]]:
@@ -77,7 +79,7 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
 
     @admin.action(description="様式を印刷", permissions=["print"])
     def print_sheets(self, request: Any, rows: QuerySet[Any]) -> HttpResponse | None:
-        """One PDF, or for a long batch a job."""
+        """Print the selected rows' sheets as one PDF, or start a background job for a long batch."""
         printable = self.get_printable(request.user, rows)
         try:
             if not (pks := list(printable.values_list("pk", flat=True))):
@@ -109,7 +111,7 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
             return parts[0].pdf if len(parts) == 1 else pdf_concatenation.join(parts, title=str(self.opts.verbose_name))
 
     def render_change_form(self, request: Any, context: dict[str, Any], *args: Any, **kwargs: Any) -> HttpResponse:
-        """With links to the staff pages that print this row."""
+        """Render the change form, with links to the staff pages that print this row."""
         if (row := kwargs.get("obj")) is not None and self.has_print_permission(request):
             context["print_links"] = self.get_print_links(request.user, [row]).get(row.pk, [])
         return super().render_change_form(request, context, *args, **kwargs)
@@ -117,13 +119,16 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
     # Export and import
 
     def has_export_permission(self, request: Any) -> bool:
-        """Whoever may open both this list and the staff's."""
+        """Return whether the user may export, which requires access to both this admin list and the staff list."""
         if not self.register or not self.has_view_permission(request):
             return False
         return rules.may(request.user, registers.get(self.register).list_url)
 
     def get_entries(self, user: Any, rows: QuerySet[Any]) -> QuerySet[Any]:
-        """The register's entries among `rows`, as they stand: an import would refuse drafts and former versions."""
+        """Return the register's current entries among `rows` that the user may see, for export.
+
+        Drafts and previous versions are left out, because an import would reject them.
+        """
         entries = registers.get(self.register).resource().get_queryset()
         listed = entries.model.objects.filter(**{f"{self.lookup}__in": rows.order_by().values("pk")})
         entries = entries.filter(pk__in=listed.values("pk"))
@@ -131,7 +136,7 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
         return rules.permitted(entries, user, view) if view in rules.RULES else entries
 
     def changelist_view(self, request: Any, extra_context: dict[str, Any] | None = None) -> HttpResponse:
-        """The list, or with `?export=` what its search and filters leave, as a file."""
+        """Render the admin list with export and import links, or with `?export=` return the filtered rows as a file."""
         if list_exports.asked(request):
             return self._export(request)
         tools = []
@@ -149,7 +154,7 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
             raise PermissionDenied
         listed = copy(request)
         listed.GET = request.GET.copy()
-        del listed.GET["export"]  # the admin takes every parameter for a filter
+        del listed.GET["export"]  # the admin treats every parameter as a filter
         try:
             rows = self.get_changelist_instance(listed).queryset
         except IncorrectLookupParameters:

@@ -18,7 +18,7 @@ _OCCASIONAL = {"check_redaction", "member_list", "precedent_list", "survey_list"
 _TRAIL = {"change_list", *TRAIL_LISTS}
 _COUNCIL = {"meeting_list", "followup_list", "member_list", "precedent_list", "criterion_list", "amendment_list"}
 
-# What a role opens of its own accord, beside ホーム. A list to which a task leads needs no line.
+# The pages in each role's menu, besides the home page. A list that is reached through a task needs no menu item.
 _USED: dict[str, set[str]] = {
     Role.CLERK: _OF_DEPARTMENT,
     Role.HEAD: _OF_DEPARTMENT,
@@ -61,22 +61,22 @@ _PARENTS: dict[str, tuple[str, ...]] = {
     "system_state": ("master_list",),
     "admin": ("master_list",),
 }
-_UNDER_NOTICES = "job_list"  # お知らせ in the top bar leads to it
+_UNDER_NOTICES = "job_list"  # reached from the notices (お知らせ) in the top bar
 
 
 @cache
 def menu_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[MenuEntry, ...]:
-    """The entries of these roles, each with the pages that they use while the modules `off` are."""
+    """Return the menu entries for these roles, each with only their pages, while the features in `off` are disabled."""
     used = _used_by(roles)
     allowed = allowed_pages(roles, off)
-    # A page whose parent is switched off takes a line itself.
+    # A page whose parent is switched off gets its own menu item.
     listed = set(allowed) - parents_of(roles, off).keys() - {_UNDER_NOTICES}
     hidden_words = names_off(off) | (set() if "complaint_list" in allowed else {"苦情"})
     menu = []
     for entry in MENU:
         pages = tuple(page for page in entry.pages if page in listed)
         others = tuple(page for page in entry.others if page in listed)
-        if not pages or len(others) == 1:  # a fold would save no line
+        if not pages or len(others) == 1:  # collapsing would save no line
             pages += others
             others = ()
         if pages and not used.isdisjoint(entry.all_pages):
@@ -88,7 +88,7 @@ def menu_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[M
 
 @cache
 def parents_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> dict[str, str]:
-    """For each page that these roles may open outside their menu, the page that links to it."""
+    """Return a dict from each page that these roles may open outside their menu to the page that links to it."""
     used = _used_by(roles)
     allowed = allowed_pages(roles, off)
     parents = {}
@@ -101,11 +101,11 @@ def parents_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> dict
 
 @cache
 def allowed_pages(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[str, ...]:
-    """The top-level pages that these roles may open, in their menu or not."""
+    """Return the top-level pages that these roles may open, whether or not their menu lists them."""
     return tuple(page for page in PAGES if roles & RULES[page].grants.keys() and page not in names_off(off))
 
 
 def _used_by(roles: frozenset[str]) -> set[str]:
-    if roles & {Role.OFFICE, Post.OFFICE_HEAD}:  # the office's lists hold its own department's rows too
+    if roles & {Role.OFFICE, Post.OFFICE_HEAD}:  # the office's lists include its own department's rows
         roles -= {Role.CLERK, Role.HEAD}
     return {"home", "due_calendar"}.union(*(_USED.get(role, ()) for role in roles))

@@ -1,4 +1,4 @@
-"""Routes and their URLs."""
+"""Helpers that resolve a URL to its route, check access to it, and build links for list columns."""
 
 from collections.abc import Callable
 from operator import attrgetter
@@ -12,7 +12,7 @@ from nerima_core.organization.models import User
 
 
 class Route(NamedTuple):
-    """A page's path and what it resolves to."""
+    """A URL's path and query string, with the ResolverMatch of the path."""
 
     path: str
     match: ResolverMatch
@@ -20,23 +20,28 @@ class Route(NamedTuple):
 
     @classmethod
     def of(cls, url: str) -> Route:
-        """Raises Resolver404."""
+        """Resolve a URL to a Route. Raises Resolver404."""
         parts = urlsplit(url)
         return cls(parts.path, resolve("/" + parts.path.removeprefix(get_script_prefix())), parts.query)
 
     @property
     def name(self) -> str:
-        """Which is also that of its rule."""
+        """The URL name, which also names the route's permission rule."""
         return self.match.url_name or ""
 
 
 def may_follow(user: User, url: str) -> bool:
-    """For a link into another subject: whether the user has its page at all, and its module is on; no query."""
+    """Return whether the user's roles allow the page at `url` and its feature is on, for deciding to show a link.
+
+    Row-level permissions are not checked, so no query is needed.
+    """
     name = Route.of(url).name
     return name not in rules.RULES or rules.may(user, name)
 
 
 def link_to(route: str, key: str = "pk") -> Callable[[Any], str]:
-    """For a column's `link`: the route whose one argument is the row's attribute `key`."""
+    """Return a function for a column's `link`, which reverses `route` with the row's attribute `key` as
+    its argument.
+    """
     read = attrgetter(key)
     return lambda row: reverse(route, args=[read(row)])

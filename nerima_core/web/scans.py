@@ -1,4 +1,4 @@
-"""写しのページ: attaching a scan and taking one off, the same for every register."""
+"""Views, shared by all registers, that attach a scan (写し) to an entry's version or remove one."""
 
 from typing import Any
 
@@ -12,20 +12,24 @@ from nerima_core.web.service_views import ServiceFormView
 
 
 class ScanFormView(ServiceFormView):
-    """A register gives its `scans`, its `list_page`, and the route and the version's field that name an entry."""
+    """The base view for attaching or removing a scan.
+
+    A register sets `scans`, `list_page` and `entry_page`, which is the URL name of an entry's page and the version's
+    field that supplies its argument.
+    """
 
     template_name = "web/scan_form.html"
     scans: Scans
     entry_page: tuple[str, str]
 
     def get_back_url(self) -> str:
-        """The page of the entry."""
+        """Return the URL of the register entry's page."""
         route, key = self.entry_page
         return reverse(route, args=[getattr(self.subject, key)])
 
 
 class AttachScanView(ScanFormView):
-    """To the version of the URL."""
+    """A view that attaches an uploaded scan to the version named in the URL."""
 
     form_class = AttachScanForm
     heading = "写しの添付"
@@ -34,21 +38,21 @@ class AttachScanView(ScanFormView):
     success_message = "写しを添付しました。"
 
     def get_object(self) -> Any:
-        """The version."""
+        """Return the version to which the scan will be attached."""
         return self.find(self.scans.versions().select_related("department__parent"))
 
     def form_options(self) -> dict[str, Any]:
-        """Which files are taken."""
+        """Pass the form the scans' `purpose`, which decides what files it accepts."""
         return {"purpose": self.scans.purpose}
 
     def perform(self, form: Any) -> Any:
-        """With the file as the form has examined it."""
+        """Attach the validated upload to the version."""
         sent = form.cleaned_data["file"]
         return self.call_service(name=sent.name, content=sent.content, title=form.cleaned_data["title"])
 
 
 class RemoveScanView(ScanFormView):
-    """The scan of the URL."""
+    """A view that removes the scan named in the URL from its version."""
 
     form_class = RemoveScanForm
     heading = "写しの削除"
@@ -58,7 +62,7 @@ class RemoveScanView(ScanFormView):
     is_destructive = True
 
     def get_object(self) -> Any:
-        """404 unless it hangs on a version in sight."""
+        """Return the scan, after checking that the user may remove it. Raises Http404 if its version is not visible."""
         scans = self.scans.in_sight(self.user).select_related("version__department__parent")
         scan = get_object_or_404(scans, pk=self.kwargs["pk"])
         rules.require(self.user, self.scans.remove, scan.version)
@@ -66,5 +70,5 @@ class RemoveScanView(ScanFormView):
 
     @property
     def subject(self) -> Any:
-        """The version."""
+        """The version to which the scan is attached."""
         return self.object.version

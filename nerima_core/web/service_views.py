@@ -1,6 +1,7 @@
-"""Steps that write: find the row, bind a form, call one service. Their own pages show a refusal or redirect.
+"""Base classes for steps that write: each finds a row, may bind a form, and calls one service.
 
-A step makes no response, so the desk of its case (dispatches.desk) can take it as well.
+A step class builds no response, so a case page (dispatches.case_page) can run it too. The view classes give a step its
+own page, which shows an error or redirects.
 """
 
 import inspect
@@ -40,16 +41,18 @@ from nerima_core.web.uploads import warn_of_concealed_content
 
 
 class ServiceStep(PageMixin):
-    """Calls `service(row, actor=user, …)`. A service that requires `on`, and gets none from the form, gets today.
+    """The base class for a step that calls `service(row, actor=user, …)`.
+
+    A service that requires `on`, and gets none from the form, gets today's date.
 
     queryset         where the URL's `pk` is looked up; without one the service gets no row
-    permission       on that row; the route's name unless told
+    permission       checked on that row; the URL name by default
     success_message  formatted with `object`, `result`, `view` and `today`; empty for none
-    success_url      a route without arguments; else the user returns to the subject, or goes to the new row
-    opens_result     whether the user goes to the service's result, also where there is a subject
-    list_page        the label and the route of the list above the subject
+    success_url      a URL name without arguments; without it the user returns to `subject`, or goes to the new row
+    opens_result     whether the user goes to the service's result even if there is a `subject`
+    list_page        the label and the URL name of the list above `subject`
 
-    An action of `organization.permissions.version_checked_actions` responds 409 where its page showed an older version.
+    An action in `organization.permissions.version_checked_actions` responds 409 if its page showed an older version.
     """
 
     service: Callable[..., Any]
@@ -62,28 +65,32 @@ class ServiceStep(PageMixin):
     list_page: tuple[str, str] | None = None
 
     def get_object(self) -> Any:
-        """The row that the service acts on."""
+        """Return the row that the service acts on, or None if the step has no `queryset`."""
         return None if self.queryset is None else self.find(self.queryset.all(), self.permission)
 
     def get_shown_rows(self) -> list[Model]:
-        """The rows whose version the page carries."""
+        """Return the rows that must not have changed since the page was shown."""
         return [self.object]
 
     def get_own_versions(self) -> dict[str, str]:
-        """The present values of the page's own version fields, which its service checks too."""
+        """Return the current values of the page's own version fields, by name. The service checks these too."""
         return {}
 
     @property
     def url_query(self) -> QueryDict:
-        """That of its route's URL, also at a desk."""
+        """The query parameters of the step's own URL, even when the step is embedded in a case page."""
         return QueryDict(self.route.query) if self.route else self.request.GET
 
     def prepare(self) -> None:
-        """Once the row is found, before the form is built. Raises StalePage."""
+        """Run the checks that come after the row is found and before the form is built. Raises StalePage."""
         self.check_version()
 
     def check_version(self) -> None:
-        """Before validation: a page with errors carries the present version, and would hide the change."""
+        """Raise StalePage if the data has changed since the submitted page was shown.
+
+        This must run before validation, because a page redisplayed with errors carries the current version and would
+        hide the change.
+        """
         if page_versions.is_required(self.request, self.route):
             page_versions.check(self.request, self.get_shown_rows(), self.route)
         sent = self.request.POST
@@ -96,23 +103,22 @@ class ServiceStep(PageMixin):
         return self.object
 
     def get_back_url(self) -> str:
-        """Where cancelling leads."""
+        """Return the URL that cancelling leads to: the page of `subject`, else the list page, else the home page."""
         if self.subject is not None:
             return str(self.subject.get_absolute_url())
         return resolve_url(self.list_page[1] if self.list_page else "home")
 
     def get_next_url(self, result: Any) -> Any:
-        """A URL, a route's name or a row."""
+        """Return where to redirect after success, as a URL, a URL name or a model instance."""
         opens_result = result is not None and (self.opens_result or self.subject is None)
         return self.success_url or (result if opens_result else self.get_back_url())
 
     def get_success_message(self, result: Any) -> str:
-        """What the next page says."""
         return self.success_message.format(object=self.object, result=result, view=self, today=format_date(self.today))
 
     def call_service(self, **arguments: Any) -> Any:
-        """The service's result."""
-        service = inspect.getattr_static(self, "service")  # a function must not become a method
+        """Call the step's service with its row, the user as `actor` and `arguments`, and return the result."""
+        service = inspect.getattr_static(self, "service")  # avoids binding the function as a method
         on = inspect.signature(service).parameters.get("on")
         if on is not None and on.default is on.empty:
             arguments.setdefault("on", self.today)
@@ -120,21 +126,24 @@ class ServiceStep(PageMixin):
         return service(*(() if row is None else (row,)), actor=self.user, **arguments)
 
     def get_service_row(self) -> Any:
-        """The service's first argument; None where it has none."""
+        """Return the row to pass as the service's first argument, or None to pass no row."""
         return self.object
 
     def finish(self, result: Any) -> Any:
-        """Leave the message for the next page, and give `get_next_url`."""
+        """Queue the success message, and return the redirect target from `get_next_url`."""
         if message := self.get_success_message(result):
             messages.success(self.request, "変更はありません。" if held_rows() else message)
         return self.get_next_url(result)
 
 
 class ServiceView(ServiceStep, generic.View):
-    """A step at its own route."""
+    """A view that serves a service step at its own URL."""
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        """The row is found first, so that 403 and 404 are not taken for refusals of the service."""
+        """Find the row and check the page version, then dispatch.
+
+        The row is found first so that a 403 or 404 is not mistaken for an error from the service.
+        """
         if (request.method or "").lower() in self.http_method_names:
             self.object = self.get_object()
             try:
@@ -144,7 +153,7 @@ class ServiceView(ServiceStep, generic.View):
         return super().dispatch(request, *args, **kwargs)
 
     def respond_stale(self, stale: StalePage) -> HttpResponse:
-        """409: the differences, and the button again."""
+        """Render a 409 page that lists what has changed, with a button to submit again."""
         sent = dict(self.request.POST.lists()) | {name: [now] for name, now in self.get_own_versions().items()}
         fields = [(name, one) for name, values in sent.items() for one in values if name not in _RENEWED]
         heading = localize(RULES[self.url_name].label)
@@ -152,17 +161,17 @@ class ServiceView(ServiceStep, generic.View):
         return render(self.request, "web/stale_action.html", context, status=409)
 
     def succeed(self, result: Any) -> HttpResponse:
-        """Message and redirect."""
+        """Queue the success message and return the redirect to the next page."""
         return htmx_redirect(self.request, self.finish(result))
 
 
 class ActionView(ServiceView):
-    """A button without a page: POST only. A refusal is a message on the page that it returns to."""
+    """A POST-only view for a button without a page of its own. An error becomes a message on the page returned to."""
 
     http_method_names = ["post"]
 
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        """Call the service."""
+        """Call the service and redirect with a success or error message. Respond 409 if the page was stale."""
         with errors_to_message(request):
             try:
                 with side_effects_as_message(request), page_versions.guard(request, self.get_shown_rows):
@@ -173,21 +182,22 @@ class ActionView(ServiceView):
         return htmx_redirect(request, self.get_back_url())
 
     def perform(self) -> Any:
-        """The service's result."""
+        """Call the service and return its result."""
         return self.call_service()
 
 
 class FormStep(ServiceStep, FormMixin):
-    """A step with one form. Where it is about a paper, its `page_context` has that paper's sheet as `fragment`.
+    """A service step with one form.
 
-    The form opens with `form_class.of(row)`, and the service gets `form.arguments()`, where the form has these; else
-    it opens empty and the service gets its cleaned data.
+    The form's initial data is `form_class.of(row)` and the service gets `form.arguments()`, if the form defines these.
+    Otherwise the form starts empty and the service gets its cleaned data. A step about a document puts that document's
+    sheet in its `page_context`, as `fragment`.
 
-    form_takes           the form's own arguments, each with the view's attribute that gives it: {"actor": "user"}
+    form_takes           maps the form's extra arguments to the view attributes that supply them: {"actor": "user"}
     context_object_name  another name for `object` in the template
-    error_fields         the field beside which a kind of DomainError stands; the first that fits holds, "" for none
-    creates              whether the service returns a new row, so that the page asks before it stores a second
-    draft_name           the field that names that row, where it is a 課's draft; a second of that name is asked about
+    error_fields         maps DomainError classes to the field that shows them; the first match wins, "" for no field
+    creates              whether the service returns a new row, so that a second one needs confirmation
+    draft_name           the field that names that row, if it is a section's draft; a duplicate name needs confirmation
     """
 
     template_name: Any = "web/form.html"
@@ -205,7 +215,7 @@ class FormStep(ServiceStep, FormMixin):
 
     differences: list[conflicts.Difference] = []
     stale: StalePage | None = None
-    desk_url = ""  # set by a step after which its desk does not go on as usual
+    desk_url = ""  # set by a step to override where its case page redirects afterwards
 
     def __init__(self, **attributes: Any) -> None:
         for name, value in attributes.items():
@@ -220,33 +230,38 @@ class FormStep(ServiceStep, FormMixin):
 
     @property
     def title(self) -> str:
-        """`heading`, formatted with `object`; a step without one is called as its button."""
+        """The page title: `heading` formatted with `object`, or the submit button's label if there is no heading."""
         return self.heading.format(object=self.object) or self.submit_label
 
     def get_explanation(self) -> str:
-        """`explanation`, formatted with `object`."""
+        """Return the `explanation` text, formatted with `object`."""
         return self.explanation.format(object=self.object)
 
     def get_initial(self) -> dict[str, Any]:
-        """What the fields hold when the page opens."""
+        """Return the form's initial data from `form_class.of(object)`, or `{}` if there is no such
+        method or no object.
+        """
         has_values = self.object is not None and hasattr(self.form_class, "of")
         return self.form_class.of(self.object) if has_values else {}
 
     def form_options(self) -> dict[str, Any]:
-        """The form's own keyword arguments."""
+        """Return the form's extra keyword arguments, as declared in `form_takes`."""
         return {name: attrgetter(path)(self) for name, path in self.form_takes.items()}
 
     def get_form_kwargs(self) -> dict[str, Any]:
-        """Django's, and `form_options`."""
+        """Return Django's form arguments plus `form_options`, omitting an empty `initial`, `prefix` or `files`."""
         kwargs = super().get_form_kwargs() | self.form_options()
         return {name: value for name, value in kwargs.items() if name not in _OPTIONAL or value}
 
     def validate(self, form: Any) -> bool:
-        """Whether the step can be taken with what was sent."""
+        """Return whether the submitted form is valid, so that the step can be taken."""
         return bool(form.is_valid())
 
     def take(self, form: Any) -> Any:
-        """`perform`, unless the page was outdated."""
+        """Call `perform` and return its result, guarding against a stale page, a lost update and a duplicate row.
+
+        Messages about side effects and about hidden content in uploads are queued too.
+        """
         with (
             side_effects_as_message(self.request),
             page_versions.guard(self.request, self.get_shown_rows, self.route),
@@ -262,15 +277,18 @@ class FormStep(ServiceStep, FormMixin):
         return result
 
     def has_own_lock(self) -> bool:
-        """Whether the page has sent a lock or a version of what the step writes, which is then checked alone."""
+        """Return whether the request has its own lock field or a checked page version.
+
+        The generic guard against lost updates is skipped in that case.
+        """
         has_version_field = any(_is_version_field(name) for name in self.request.POST)
         return has_version_field or page_versions.is_required(self.request, self.route)
 
     def guarded_columns(self, form: BaseForm) -> lost_updates.IsGuarded:
-        """Say in which columns the step must not replace what somebody else has saved since its page was opened.
+        """Return a predicate (row, column name) for the columns in which the step must not overwrite a concurrent save.
 
-        Those are the columns that have a field in the form, all those of a row that it edits, and all that a plain
-        save writes. What another step derives in further rows follows the latest save.
+        Those are the columns that have a field in the form, all those of a row that the step edits, and all that a
+        plain save writes. For values that other steps derive in further rows, the latest save wins.
         """
         if self.has_own_lock() or not isinstance(form, BaseForm):
             return lambda row, name: False
@@ -287,7 +305,10 @@ class FormStep(ServiceStep, FormMixin):
 
     @contextmanager
     def refusals_in(self, form: BaseForm) -> Iterator[None]:
-        """A refusal ends the block, and stands in `form` or in `stale`."""
+        """Catch a service's errors in the block, and add them to `form`.
+
+        A StalePage is stored in `self.stale` instead.
+        """
         with errors_to_form(form):
             try:
                 yield
@@ -296,23 +317,26 @@ class FormStep(ServiceStep, FormMixin):
             except Unconfirmed as question:
                 question.ask_in(form)
             except lost_updates.LostUpdate as conflict:
-                # The form was built from the rows as they are now. A field that opens empty says nothing of them.
+                # The form was built from the current rows. A field that starts empty shows no stored value, so it is
+                # not listed.
                 differences = conflicts.refuse_form(form, conflict, conflicts.reopened(form, form.initial))
                 self.differences = [difference for difference in differences if difference.before]
             except StaleEdit as conflict:
                 self.differences = self.compare(form, conflict)
             except tuple(self.error_fields) as refusal:
                 field = next(name for kind, name in self.error_fields.items() if isinstance(refusal, kind))
-                if not field or isinstance(refusal, AlreadyCreated):  # which is about the whole form
+                if not field or isinstance(refusal, AlreadyCreated):  # AlreadyCreated concerns the whole form
                     raise
                 form.add_error(field, str(refusal))
 
     def perform(self, form: Any) -> Any:
-        """The service's result for the valid `form`."""
+        """Call the service with the valid form's data, and return its result."""
         return self.call_service(**(form.arguments() if hasattr(form, "arguments") else form.cleaned_data))
 
     def renewed_form(self) -> Any:
-        """For an outdated page: what was typed, with the present versions."""
+        """Return the form for redisplaying a stale page: the user's input, with the version fields
+        brought up to date.
+        """
         form = self.get_form()
         form.data = self.request.POST.copy()
         for name in form.fields.keys() & form.initial.keys():
@@ -322,19 +346,23 @@ class FormStep(ServiceStep, FormMixin):
         return form
 
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[conflicts.Difference]:
-        """Refuse the form, and list where it differs from the one that would open now."""
-        vars(self).pop("subject", None)  # where a view keeps it
+        """Add the edit conflict to the form's errors, and return the fields in which it differs from the
+        reloaded row.
+        """
+        vars(self).pop("subject", None)  # some views cache it
         self.object = self.get_object()
         unbound = {name: value for name, value in self.get_form_kwargs().items() if name not in {"data", "files"}}
         return conflicts.refuse_form(form, conflict, self.get_form_class()(**unbound))
 
     def get_breadcrumbs(self) -> list[str]:
-        """Labels and URLs in turn, as the tag `crumbs` takes them, without this page."""
+        """Return the breadcrumbs above this page as a flat list of alternating labels and URLs, for the
+        `crumbs` tag.
+        """
         steps = [self.list_page[0], resolve_url(self.list_page[1])] if self.list_page else []
         return steps if self.subject is None else [*steps, str(self.subject), self.subject.get_absolute_url()]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """For web/form.html, and `page_context`."""
+        """Return the context for web/form.html, merged with `page_context`."""
         context = {
             self.context_object_name: self.object,
             "heading": self.title,
@@ -345,17 +373,20 @@ class FormStep(ServiceStep, FormMixin):
         return context | self.page_context(context["form"])
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        """What the page's own template shows besides the form."""
+        """Return extra context for the step's own template."""
         return {}
 
 
 class ServiceFormView(FormStep, ServiceView, generic.FormView):
-    """A step's own page: 200 when fresh, 422 with what was typed when refused, 303 after the service."""
+    """A form page that calls one service.
+
+    It responds 200 to a GET, 422 with the input on errors, and 303 on success.
+    """
 
     http_method_names = ["get", "head", "post"]
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        """A 課 that the form adds is saved with the step, or not at all."""
+        """Dispatch the request so that a section (課) added through the form is saved only if the step succeeds."""
         return self.new_sections.run(partial(super().dispatch, request, *args, **kwargs))
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
@@ -363,28 +394,28 @@ class ServiceFormView(FormStep, ServiceView, generic.FormView):
         return self.form_valid(form) if self.validate(form) else self.form_invalid(form)
 
     def form_valid(self, form: BaseForm) -> HttpResponse:
-        """Call the service."""
+        """Call the service and redirect, or redisplay the form if the service raises an error or the page was stale."""
         with self.refusals_in(form):
             return self.succeed(self.take(form))
         return self.respond_stale(self.stale) if self.stale else self.form_invalid(form)
 
     def respond_stale(self, stale: StalePage) -> HttpResponse:
-        """409: the page as it is now, with the differences and what was typed."""
+        """Render the current page with status 409, showing what has changed and keeping the user's input."""
         context = self.get_context_data(form=self.renewed_form(), stale_page=stale)
         return render(self.request, self.get_template_names()[0], context, status=409)
 
     def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
-        """Rendered at once, so that a fault in the template is the view's."""
+        """Render the page immediately rather than lazily, so that a template error is raised inside the view."""
         invalid = self.request.method == "POST"
         return render_form(self.request, self.get_template_names()[0], context, invalid=invalid)
 
 
 def _is_version_field(name: str) -> bool:
-    """By the last word of its name: `agenda_lock` is one, and `block` is not."""
+    """Return whether the field name's last word marks a version field: `agenda_lock` is one, and `block` is not."""
     return name.replace("-", "_").rpartition("_")[2] in _VERSIONS
 
 
 _RENEWED = {"csrfmiddlewaretoken", page_tokens.FIELD}
 _VERSIONS = ("lock", "version", "seen")  # the last words in the names of a form's own version fields
-_BOOKKEEPING = ("lock", "digest", "position")  # how the names of columns end that follow from any save
+_BOOKKEEPING = ("lock", "digest", "position")  # name suffixes of the columns that any save may change
 _OPTIONAL = {"initial", "prefix", "files"}  # left out when empty: some forms set their own

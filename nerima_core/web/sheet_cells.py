@@ -29,7 +29,7 @@ class Cell:
 
     @cached_property
     def text(self) -> str:
-        """Return what it prints as plain text, without the boxes that are not ticked."""
+        """The cell's printed content as plain text, without the options that are not ticked."""
         content = self.row.content
         if self.row.kind == "boxes":
             return "".join(digit or "-" for digit in content).strip("-")
@@ -61,7 +61,10 @@ def read_sheet(code: str, version: Model, baseline: Model | None = None) -> Shee
 
 
 def former_texts(code: str, version: Model, earlier: Model) -> dict[str, str]:
-    """Return what `earlier` said in each cell whose values differ. Both fill one layout, so a newer one marks none."""
+    """Return a dict from cell key to the text in `earlier`, for each cell that differs between the two versions.
+
+    Both versions are rendered with the same layout, so a change of layout is not reported as a difference.
+    """
     sheet = sheets.get(code)
     layout = sheets.layout_for(sheet, version, today=timezone.localdate()).as_mapping()
     before = sheet.values(earlier)
@@ -75,7 +78,10 @@ def former_texts(code: str, version: Model, earlier: Model) -> dict[str, str]:
 def cells_of(
     sheet: sheets.Sheet, values: sheets.Values, layout: sheets.Layout, baseline: sheets.Values | None = None
 ) -> SheetCells:
-    """Fill a layout without a query. Raises BrokenLayout for a stored wording that cannot be filled."""
+    """Return the sheet's cells, filled from `values` and `layout` without a query.
+
+    Raises BrokenLayout if the layout's stored wording cannot be filled in.
+    """
     try:
         context = sheet.context(values, layout, baseline)
     except WORDING_ERRORS as error:

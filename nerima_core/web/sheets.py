@@ -1,4 +1,4 @@
-"""An official sheet of a row, as a part of its page and as a PDF."""
+"""Renders a row's official sheet as an HTML fragment or as a PDF."""
 
 from functools import partial
 from typing import Any
@@ -12,12 +12,15 @@ from nerima_core.printing.responses import pdf_response
 
 
 def sheet_html(code: str, row: Any) -> SafeString:
-    """The sheet as it prints today."""
+    """Render the row's sheet `code` as an HTML fragment, in the layout with which it would print today."""
     sheet = sheets.get(code)
     return sheets.render_fragment(sheet, sheet.values(row), sheets.layout_for(sheet, row, today=timezone.localdate()))
 
 
 def sheet_pdf(request: HttpRequest, code: str, row: Any, name: str, *, back: str = "") -> HttpResponse:
-    """The file `name`.pdf; characters without a shape are asked about first, on a page that leads `back`."""
+    """Return the row's sheet as the download `name`.pdf.
+
+    If the fonts lack some characters, a confirmation page comes first, which links to `back`.
+    """
     printed = partial(output.print_one, sheets.get(code), row, timezone.localdate())
     return pdf_response(request, printed, name=name, record=row, back=back or row.get_absolute_url())

@@ -11,7 +11,10 @@ from nerima_core.history import side_effects
 
 @contextmanager
 def side_effects_as_message(request: HttpRequest) -> Iterator[None]:
-    """The next page names what the block's services report. A refusal must leave the block: it undoes the writes."""
+    """Queue a message that names the other rows that the block's services report having changed.
+
+    Let errors propagate out of the block: an error undoes the writes, so no message must be queued.
+    """
     with side_effects.collected() as names:
         yield
     if names:

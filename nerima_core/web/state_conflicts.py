@@ -1,4 +1,4 @@
-"""The response to a step that only the row's present state refuses: mostly one that was already taken."""
+"""The 409 page for a step that only the row's current state forbids, usually because it was already taken."""
 
 from django.db.models import Model
 from django.http import HttpRequest, HttpResponse
@@ -11,7 +11,11 @@ from nerima_core.organization.models import User
 
 
 def answer_late(request: HttpRequest, refusal: rules.NotPermitted) -> HttpResponse | None:
-    """Return 409 with the state, a link and what was typed; None if the user could not take the step in any state."""
+    """Return a 409 page if only the row's current state forbids the action, and otherwise None.
+
+    The page shows that state, a link to the row or its case, and the user's input. The result is also None if the user
+    may see neither.
+    """
     user = request.user
     if refusal.row is None or not isinstance(user, User):
         return None
@@ -34,7 +38,7 @@ def answer_late(request: HttpRequest, refusal: rules.NotPermitted) -> HttpRespon
 
 
 def _state_of(row: Model) -> tuple[Model, str]:
-    """Return the row whose state the permission table reads, such as a paper's proposal, and that state's label."""
+    """Return the row whose state the permission table reads, such as a document's proposal, and that state's label."""
     for parent in getattr(row, "STATUS_PATH", "status").split("__")[:-1]:
         row = getattr(row, parent)
     if hasattr(row, "shown_state"):
@@ -45,7 +49,10 @@ def _state_of(row: Model) -> tuple[Model, str]:
 
 
 def _first_visible(user: User, rows: list[Model]) -> Model | None:
-    """A department may see its part of a case, such as a referral, without the case."""
+    """Return the first of `rows` that the user may view, or None.
+
+    A department may see its part of a case, such as a referral, without seeing the case.
+    """
     for row in rows:
         action = f"view_{row._meta.model_name}"
         if action in rules.RULES and rules.may_on(user, action, row):

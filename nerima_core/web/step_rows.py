@@ -1,4 +1,4 @@
-"""The order in which a page shows the steps of a case: the finished ones folded, the present one, then the rest."""
+"""Orders a case's steps for display: the finished ones (collapsed), the current one, then the rest."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -11,7 +11,10 @@ from nerima_core.web.steps import Step, blocking_step, current_step
 
 @dataclass(frozen=True)
 class StepRow:
-    """`position` is the step's place in its app's list, by which links name it. `number` counts as the page shows."""
+    """A case's step as its page shows it.
+
+    `position` is the step's place in its app's list, which links use. `number` is the number shown on the page.
+    """
 
     step: Step
     position: int
@@ -42,7 +45,9 @@ class StepRow:
 
 
 def arrange(steps: Sequence[Step]) -> tuple[list[StepRow], list[StepRow]]:
-    """Return the finished or unneeded rows, and the open ones."""
+    """Split the steps into two lists of rows: the finished or unneeded ones, and the open ones with the
+    current first.
+    """
     present = current_step(steps) or blocking_step(steps)
     ordered = sorted(enumerate(steps, start=1), key=lambda entry: (entry[1].is_open, entry[1] is not present))
     finished: list[StepRow] = []

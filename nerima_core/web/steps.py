@@ -1,4 +1,7 @@
-"""The steps of a case (手順). An app lists them from its services' rules; `{% steps %}` draws them."""
+"""Classes that describe a case's steps (手順).
+
+Apps build them from their services' rules; `{% steps %}` renders them.
+"""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -10,7 +13,7 @@ from nerima_core.common.countdown import Countdown
 
 @dataclass(frozen=True)
 class StepLink:
-    """Where to see more of a step, or to supply what it waits for."""
+    """A link to more details of a step, or to the page that supplies what the step is waiting for."""
 
     label: str
     url: str
@@ -18,9 +21,9 @@ class StepLink:
 
 @dataclass(frozen=True)
 class Button:
-    """What takes a step: a link, or with `post` a one-click form with hidden `fields`.
+    """The button that takes a step: a link, or with `post` a one-click form with hidden `fields`.
 
-    only_asks  it asks somebody's leave for the step of its URL, and does not take it
+    only_asks  the button only requests approval for the step at its URL, and does not take that step
     """
 
     label: str
@@ -32,12 +35,14 @@ class Button:
 
 @dataclass(frozen=True)
 class PendingEvent:
-    """A wait for somebody outside. The step's button names the expected event (請求者が来庁した), and opens its form.
+    """Something that a case awaits from outside, such as the requester's visit.
 
-    heading  for whom: 請求者の来庁を待っています
-    until    the deadline or the day for review, after which the app's task source makes it a task
+    The step's button names the expected event (請求者が来庁した), and opens its form.
+
+    heading  says what is awaited: 請求者の来庁を待っています
+    until    the deadline or review date, after which the app's task source makes it a task
     facts    labels and values that say what was agreed
-    events   what else can happen; a desk opens their forms in place too
+    events   what else can happen; a case page opens their forms in place too
     """
 
     heading: str
@@ -48,17 +53,17 @@ class PendingEvent:
 
 @dataclass(frozen=True)
 class Step:
-    """One step. Without a button it waits, and `note` and `links` say for what or for whom.
+    """One step of a case's procedure. Without a button it is waiting, and `note` and `links` say for what or whom.
 
-    unneeded  this case does not need it
-    optional  it may be taken, but never holds up the steps after it
-    is_urgent it is to be taken at once, and has no last day
-    is_event  it takes place on the day `due`, also if that is a closed day
-    count     counts the days left, where the national closed days do not hold
-    body      safe HTML under its title, in place of its button
-    code      by which code tells it from other steps; the title is for people
-    paper     the stored paper that it writes, approves or sends
-    wait      shown in place of its form, until the user says what has happened
+    unneeded   this case does not need the step
+    optional   the step may be taken, but never blocks the steps after it
+    is_urgent  the step must be taken at once, and has no deadline
+    is_event   the step takes place on the day `due`, even if that is a closed day
+    count      counts the days left; set it where the national closed days do not apply
+    body       safe HTML under the title, in place of the button
+    code       identifies the step in code; the title is for display
+    paper      the stored document that the step writes, approves or sends
+    wait       a pending event, shown in place of the form until the user reports what has happened
     """
 
     title: str
@@ -79,26 +84,26 @@ class Step:
 
     @property
     def name(self) -> str:
-        """The title for use in a sentence, without what it adds in brackets."""
+        """The step's title without its bracketed suffix, for use in a sentence."""
         return self.title.partition("（")[0]
 
     @property
     def is_open(self) -> bool:
-        """Whether it is still to be taken."""
+        """Whether the step is still to be taken: it is neither done nor unneeded."""
         return not (self.done or self.unneeded)
 
     def countdown(self, today: date) -> Countdown | None:
-        """The days left, while it is open."""
+        """Return the days left until the step is due, or None if it has no due date or is not open."""
         if self.due is None or not self.is_open:
             return None
         return Countdown((self.due - today).days) if self.is_event else self.count(self.due, today)
 
 
 def current_step(steps: Iterable[Step]) -> Step | None:
-    """The step whose button is the page's primary one."""
+    """Return the first open, required step that has a button, or None. That button is the page's primary one."""
     return next((step for step in steps if step.is_open and step.button and not step.optional), None)
 
 
 def blocking_step(steps: Iterable[Step]) -> Step | None:
-    """The first that holds the case up, whoever has to take it."""
+    """Return the first open, required step, whoever has to take it, or None."""
     return next((step for step in steps if step.is_open and not step.optional), None)

@@ -1,4 +1,4 @@
-"""The page that strikes a row out."""
+"""The view that strikes out (取消し) a row that was registered by mistake."""
 
 from django.contrib import messages
 from django.forms import BaseForm
@@ -13,7 +13,10 @@ from nerima_core.web.service_views import ServiceFormView
 
 
 class StrikeOutView(ServiceFormView):
-    """`as_view(kind=…, list_page=…)`; `explanation` says what goes with the row. Afterwards the list opens."""
+    """A view that deletes a row registered by mistake, after prompting for a reason, and then opens the list.
+
+    Configure it with `as_view(kind=…, list_page=…)`. `explanation` tells the user what else is deleted with the row.
+    """
 
     kind: StrikeOut = None  # type: ignore[assignment]  # as_view sets only what the class has
     list_page: tuple[str, str] = ("ホーム", "home")
@@ -24,7 +27,7 @@ class StrikeOutView(ServiceFormView):
     success_message = "「{view.name}」を取り消しました。"
 
     def dispatch(self, request: HttpRequest, *args: object, **kwargs: int) -> HttpResponseBase:
-        """A second click finds the row gone, and is told so."""
+        """Dispatch the request, but redirect with a message instead of a 404 if the row was already struck out."""
         try:
             return super().dispatch(request, *args, **kwargs)
         except Http404:
@@ -35,7 +38,7 @@ class StrikeOutView(ServiceFormView):
         return htmx_redirect(request, self.get_next_url(None))
 
     def get_object(self) -> object:
-        """It is named now: afterwards the rows of its name are gone."""
+        """Return the row to strike out, and store its name now, since the rows that supply the name are deleted too."""
         rows = self.kind.model._default_manager.all()
         is_scoped = f"view_{self.kind.model._meta.model_name}" in rules.RULES
         row = self.find(rows) if is_scoped else get_object_or_404(rows, pk=self.kwargs["pk"])
@@ -44,17 +47,19 @@ class StrikeOutView(ServiceFormView):
 
     @property
     def subject(self) -> object:
-        """The row, if it has a page."""
+        """The row being struck out if it has a page of its own, else None."""
         return self.object if hasattr(self.object, "get_absolute_url") else None
 
     def perform(self, form: BaseForm) -> None:
-        """Strike it out."""
+        """Strike out the row with the entered reason."""
         strike_out(self.object, kind=self.kind, reason=form.cleaned_data["reason"], actor=self.user)
 
     def get_next_url(self, result: None) -> str:
-        """The row's own page is gone."""
+        """Return the list's URL, since the row's own page no longer exists."""
         return resolve_url(self.list_page[1])
 
     def page_context(self, form: BaseForm) -> dict[str, str]:
-        """A refusal is shown before a reason is typed."""
+        """Return the reason, if any, why the row cannot be struck out, so that it is shown before the form is filled
+        in.
+        """
         return {"refusal": "" if form.is_bound else refusal_of(self.object, self.kind, self.user)}

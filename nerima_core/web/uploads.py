@@ -1,4 +1,4 @@
-"""Tells the user at once what a file that was just uploaded holds and does not show."""
+"""Warns the user about hidden content in files that were just uploaded."""
 
 from django.contrib import messages
 from django.http import HttpRequest
@@ -13,7 +13,10 @@ _SECONDS = 15
 
 
 def warn_of_concealed_content(request: HttpRequest) -> None:
-    """Call this after the step's transaction, so that no lock is held while a file is examined."""
+    """Inspect the files that this request stored, and queue messages about any hidden content.
+
+    Call this after the step's transaction, so that no lock is held during the inspection.
+    """
     if not current_request_id():
         return
     stored_now = StoredFile.history.filter(request_id=current_request_id()).values("id")
@@ -23,7 +26,7 @@ def warn_of_concealed_content(request: HttpRequest) -> None:
         except StillInspecting:
             messages.info(request, f"「{stored.name}」は、非表示の内容がないか、引き続き検査しています。")
             continue
-        except StoreAway:  # the step is saved, and the gate examines the file before it goes out
+        except StoreAway:  # the step is saved, and the file is examined again before it leaves the office
             continue
         file = FlaggedFile(stored, inspection)
         if inspection.is_held:

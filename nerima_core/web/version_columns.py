@@ -1,4 +1,4 @@
-"""Cells that the lists of the registers with versions share."""
+"""List cells shared by the registers whose entries have versions."""
 
 from typing import Any
 
@@ -11,19 +11,25 @@ _CHANGING = "変更の手続中"
 
 
 def state_text(version: Any, state: tuple[str, str]) -> str:
-    """状態 in a file; `state` is its code and its label."""
+    """Return a version's state as text for an export, with marks for a pending change and for migrated data.
+
+    `state` is the state's code and its label.
+    """
     marks = [_CHANGING] * _is_changing(version, state) + ["移行"] * version.is_migrated
     return " ".join([state[1].replace("効力発生前", "効力の始まる前"), *marks])  # released
 
 
 def state_chips(version: Any, state: tuple[str, str]) -> SafeString:
-    """The same on the page."""
+    """Render a version's state as a chip, followed by chips for a pending change and for migrated data.
+
+    `state` is the state's code and its label.
+    """
     marks = [chip(_CHANGING, "wait", "pen")] * _is_changing(version, state) + [migrated_chip()] * version.is_migrated
     return SafeString(" ".join([state_chip(*state), *marks]))
 
 
 def found_by_old(passage: Any) -> str:
-    """Under a row's name: the earlier text by which the search found it, if it did."""
+    """Render the passage of earlier text that matched the search, to show under a row's name; "" if there is none."""
     return render_to_string("ui/_found_by_old.html", {"passage": passage}) if passage else ""
 
 

@@ -1,4 +1,4 @@
-"""A sheet as a Word file to download."""
+"""Responses that deliver a sheet as a Word file."""
 
 from datetime import date
 from typing import Any
@@ -25,7 +25,10 @@ def word_response(
     number: str = "",
     pictures: Pictures = None,
 ) -> HttpResponse:
-    """The file `name`.docx (see printing.word.files); by the municipality and of today, unless told otherwise."""
+    """Convert an HTML fragment to Word (printing.word.files), and return it as the download `name`.docx.
+
+    The author defaults to the municipality, and the date to today.
+    """
     from nerima_core.printing.word.files import as_docx
 
     content = as_docx(
@@ -40,7 +43,10 @@ def word_response(
 
 
 def sheet_word(code: str, row: Any, name: str, *, title: str = "", author: str = "") -> HttpResponse:
-    """A row's sheet as it prints today. The file has the form's date; that of a draft is today."""
+    """Return the row's sheet, as it would print today, as the download `name`.docx.
+
+    The file's date is the form's date, or today for a draft.
+    """
     sheet, today = sheets.get(code), timezone.localdate()
     if sheet.complete is not None:
         sheet.complete([row], today)
@@ -51,6 +57,6 @@ def sheet_word(code: str, row: Any, name: str, *, title: str = "", author: str =
 
 
 def default_author() -> str:
-    """The municipality; its office, as long as it has no name."""
+    """Return the municipality's name, or its privacy office's name if the former is not set."""
     town = current()
     return town.name or town.office

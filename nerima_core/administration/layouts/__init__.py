@@ -1,1 +1,1 @@
-"""様式の編集: the office edits, adopts and adds layouts."""
+"""Editing, adopting and adding layouts (様式), which contain the wording of printed documents."""

@@ -1,4 +1,4 @@
-"""様式の入力欄: one field for each text of a layout."""
+"""The form for editing a layout (様式), with one field for each of its texts."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -30,16 +30,19 @@ _HELP: dict[Path, str] = {
 
 
 class PartField(forms.CharField):
-    """Blanks are kept, since they are part of a form's look; a line break is one character."""
+    """A form field for one text of a layout.
+
+    Spaces are significant, because they are part of a printed form's appearance. A line break counts as one character.
+    """
 
     def to_python(self, value: Any) -> str:
-        """A required text of blanks alone is none."""
+        """Return the text with LF line breaks, or "" if the field is required and contains only whitespace."""
         text = str(super().to_python(value) or "").replace("\r\n", "\n")
         return "" if self.required and not text.strip() else text
 
 
 class LayoutForm(StepForm):
-    """The texts of one version, and the day from which they hold."""
+    """The form for the texts of one layout version and the date from which they apply."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
     valid_from = date_field(
@@ -56,7 +59,7 @@ class LayoutForm(StepForm):
         self.items = items_of(self.stored)
         self.paths: dict[str, Path] = {}
         self._groups: dict[str, list[str]] = {}
-        # A version that cannot be printed is mended for its whole period.
+        # A version that cannot be printed is corrected for its whole period, not only from today.
         is_from_today = layout.holds_on(today) and not self.stored_faults
         self.initial = {"lock": self.stored["lock"], "valid_from": today if is_from_today else layout.valid_from}
         self.fields["valid_from"].required = self.initial["valid_from"] is not None
@@ -68,16 +71,19 @@ class LayoutForm(StepForm):
 
     @property
     def groups(self) -> list[Section]:
-        """The parts' fields."""
+        """The form's bound text fields and checkboxes, grouped into sections with headings."""
         return [Section(heading, [self[name] for name in names], True) for heading, names in self._groups.items()]
 
     @property
     def new_items(self) -> list[list[BoundField]]:
-        """The fields of the last group, item by item."""
+        """The bound fields for adding items to the layout, as one list per new item."""
         return [[self[name] for name in row.values()] for row in self._new_rows() if row]
 
     def places(self) -> list[tuple[str, str]]:
-        """差込み項目の一覧: each as it is typed, with its meaning."""
+        """Return each placeholder (差込み項目) of the layout as `("{name}", meaning)`.
+
+        The list is empty if the stored layout is invalid as a whole.
+        """
         if layout_validation.WHOLE in self.stored_faults:
             return []
         return [
@@ -86,7 +92,7 @@ class LayoutForm(StepForm):
         ]
 
     def typed(self) -> Layout:
-        """The layout as the fields hold it, right or wrong."""
+        """Return the layout with the form's current input applied, without validating it."""
         texts: dict[Path, Any] = {
             path: self.sheet.part_text(path, self._text(name)) for name, path in self.paths.items()
         }
@@ -100,7 +106,7 @@ class LayoutForm(StepForm):
         return self.items.changed(layout, removed, added)
 
     def clean(self) -> None:
-        """Each fault stands at its field."""
+        """Validate the edited layout, and attach each error to the field that caused it."""
         layout = self.typed()
         names = {path: name for name, path in self.paths.items()} | dict(self._added_paths(layout))
         for row in self._filled_rows():
@@ -115,7 +121,7 @@ class LayoutForm(StepForm):
                 self.add_error(name, f"{MissingGlyphs(missing)}。別の文字に置き換えてください。")
 
     def arguments(self) -> dict[str, Any]:
-        """The service's."""
+        """Return the keyword arguments for the service that edits or creates the layout."""
         given = self.cleaned_data
         arguments = {"texts": self.typed(), "valid_from": given["valid_from"]}
         if self.stored["code"] == OWN_LETTER:
@@ -174,7 +180,7 @@ class LayoutForm(StepForm):
         return bool(self.stored["draft_mark"]) or layout_validation.is_printed(self.stored, _DRAFT_MARK, True)
 
     def _new_rows(self) -> list[dict[str, str]]:
-        """For each empty item, the names of its fields by the item's keys."""
+        """Return a dict from item key to form field name for each blank row in which an item can be added."""
         keys = self.items.fields if self.items else ()
         return [{key: f"new-{number}-{key}" for key in keys} for number in range(1, _NEW_ITEMS + 1)]
 
@@ -189,7 +195,10 @@ class LayoutForm(StepForm):
                 yield from ((("wording", self.items.name, item, key), name) for key, name in row.items())
 
     def _text(self, name: str) -> str:
-        """Cut at the field's limit, which refuses a longer one: a preview must stay quick."""
+        """Return the field's input, truncated to its `max_length` so that previews stay fast.
+
+        Validation rejects a longer text anyway.
+        """
         field: Any = self.fields[name]
         return str(field.to_python(self[name].value())[: field.max_length])
 

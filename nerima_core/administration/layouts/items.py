@@ -1,4 +1,4 @@
-"""項目の追加と削除: the lists that the office may make longer or shorter, a letter's 記 and a checklist's questions."""
+"""Adding and removing a layout's items: the sections (記) of a letter and the questions of a checklist."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -14,17 +14,23 @@ _ADDED = "added"
 
 @dataclass(frozen=True)
 class Items:
-    """The list under the key `name` of a wording; a new item has `fields`, by their labels."""
+    """An editable list of items in a layout's wording.
+
+    `name` is the list's key in the wording. `fields` maps each key of a new item to its label.
+    """
 
     name: str
     fields: Mapping[str, str]
 
     def of(self, layout: Layout) -> list[dict[str, Any]]:
-        """As the layout has them."""
+        """Return the items that `layout` has in this list."""
         return list(layout["wording"][self.name])
 
     def removable(self, layout: Layout) -> list[str]:
-        """The keys of those that may go: what the law or the program needs in a letter stays."""
+        """Return the keys of the layout's items that the office may remove.
+
+        A letter's sections that the law or the program needs cannot be removed.
+        """
         if self.name == "items":
             return layout_parts.keys_of(self.of(layout))
         is_own = layout["code"].startswith(OWN_LETTER)
@@ -35,12 +41,16 @@ class Items:
         ]
 
     def changed(self, layout: Layout, removed: Collection[str], added: Sequence[Mapping[str, str]]) -> Layout:
-        """`layout` without the `removed`; the `added` stand before what closes a letter (教示, 問合せ)."""
+        """Return `layout` without the items whose keys are in `removed`, and with the `added` items.
+
+        New items go before a letter's closing sections: the appeal instructions (教示) and the contact details
+        (問合せ).
+        """
         kept = [item for item in self.of(layout) if item["key"] not in removed]
         place = len(kept)
         while place and not kept[place - 1].get("number", True):
             place -= 1
-        # Answers are stored by key, so a question that was removed must not hand its key on.
+        # Answers are stored by key, so a new question must never reuse the key of a removed one.
         keys = (f"{_ADDED}{layout['lock']}_{number}" for number in count(1))
         kept[place:place] = [{"key": next(keys), **item} for item in added]
         return layout_parts.with_texts(layout, {("wording", self.name): kept})
@@ -53,7 +63,7 @@ _BY_SHEET = {
 
 
 def items_of(layout: Layout) -> Items | None:
-    """None for a layout whose items are fixed."""
+    """Return the definition of the layout's editable item list, or None if its items are fixed."""
     items = _BY_SHEET.get(for_layout(layout["code"]).code)
     listed = items and layout_parts.at(layout, ("wording", items.name))
     if (

@@ -1,4 +1,4 @@
-"""What the office does with its layouts. A change is a new version; papers that have gone out keep their wording."""
+"""Services that edit, adopt and add layouts. Documents that were already issued keep their wording."""
 
 from collections.abc import Iterable
 from datetime import date, timedelta
@@ -23,9 +23,10 @@ from nerima_core.printing.seeds import OWN_LETTER, is_own_letter
 def edit_layout(
     layout: SheetLayout, *, texts: Layout, valid_from: date | None, lock: int, reason: str = "", actor: Actor, on: date
 ) -> SheetLayout:
-    """様式の編集: `texts` hold from `valid_from` to the end of this version's period, and the layout is adopted.
+    """Save `texts` as the layout's wording from `valid_from` to the end of this version's period, and adopt the layout.
 
-    From the version's own first day they replace it. Raises StaleEdit, ValidationError.
+    If `valid_from` is the version's own first day, the version is overwritten; a later day starts a new version. Raises
+    StaleEdit, ValidationError.
     """
     rules.require_action(actor, "edit_layout")
     versions = _locked(layout.code)
@@ -45,7 +46,7 @@ def edit_layout(
 
 @transaction.atomic
 def adopt_layout(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayout:
-    """様式の採用: the office takes the default as its own. Once is enough; again does nothing."""
+    """Mark the layout as adopted (採用): the office accepts its default wording. Repeating this changes nothing."""
     rules.require_action(actor, "adopt_layout")
     _adopt(_locked(layout.code), actor, on)
     return layout
@@ -53,7 +54,7 @@ def adopt_layout(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayout:
 
 @transaction.atomic
 def adopt_all_layouts(*, actor: Actor, on: date) -> int:
-    """様式の一括採用, but for those with a wrong part; answers how many."""
+    """Adopt (採用) every listed layout that is not adopted yet and has no invalid text, and return how many."""
     rules.require_action(actor, "adopt_all_layouts")
     waiting = [one for one in listed(on) if one.adopted_on is None and not faults_of_parts(one.as_mapping())]
     return sum(_adopt(_locked(layout.code), actor, on) for layout in waiting)
@@ -61,7 +62,10 @@ def adopt_all_layouts(*, actor: Actor, on: date) -> int:
 
 @transaction.atomic
 def undo_adoption(layout: SheetLayout, *, reason: str, actor: Actor, on: date) -> SheetLayout:
-    """The layout counts as a default that nobody has checked again. Raises DomainError, ReasonRequired."""
+    """Undo the layout's adoption, so that it counts as an unreviewed default again.
+
+    Raises DomainError if the layout is not adopted or has been edited, and ReasonRequired.
+    """
     rules.require_action(actor, "undo_adoption")
     adopted = [one for one in _locked(layout.code) if one.adopted_on and on < (one.valid_to or date.max)]
     if not adopted or is_edited(layout.code):
@@ -73,15 +77,18 @@ def undo_adoption(layout: SheetLayout, *, reason: str, actor: Actor, on: date) -
 
 
 def is_edited(code: str) -> bool:
-    """Whether the office has written any of its wording."""
+    """Return whether the office has ever edited or created the wording of the layout with this code."""
     return bool(SheetLayout.history.filter(code=code, action__in=["edit_layout", "create_own_letter"]).exists())
 
 
 @transaction.atomic
 def create_own_letter(*, texts: Layout, valid_from: date, reason: str = "", actor: Actor, on: date) -> SheetLayout:
-    """独自の通知書の追加, which every request offers from `valid_from`. Raises ValidationError."""
+    """Create the layout of a custom letter (独自の通知書), which disclosure requests can use from `valid_from`.
+
+    Raises ValidationError.
+    """
     rules.require_action(actor, "create_own_letter")
-    _locked(OWN_LETTER)  # so that two letters do not get one number
+    _locked(OWN_LETTER)  # so that two concurrent calls do not pick the same number
     pattern = own_letter_pattern(on)
     if pattern.valid_from and valid_from < pattern.valid_from:
         raise ValidationError(
@@ -95,7 +102,10 @@ def create_own_letter(*, texts: Layout, valid_from: date, reason: str = "", acto
 
 @transaction.atomic
 def end_own_letter(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayout:
-    """独自の通知書の使用の終了: from tomorrow no request offers it; today's letters still find their layout."""
+    """End the use of a custom letter (独自の通知書) after the day `on`, or after its first day if that is later.
+
+    Letters dated up to that day still find their layout. Raises DomainError for a built-in layout.
+    """
     rules.require_action(actor, "end_own_letter")
     last = _locked(layout.code)[-1]
     if not is_own_letter(last.code):
@@ -107,7 +117,10 @@ def end_own_letter(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayou
 
 
 def _locked(code: str) -> list[SheetLayout]:
-    """Read twice: a version that was added while the lock was awaited is not among the rows that were locked."""
+    """Lock and return all versions of the layout with this code.
+
+    They are read twice, because the locking query misses a version that was added while it waited for the lock.
+    """
     versions = SheetLayout.objects.filter(code=code)
     list(versions.select_for_update())
     return list(versions)
@@ -132,7 +145,10 @@ def _write(layout: SheetLayout, texts: Layout, actor: Actor, action: str, reason
 
 
 def _refuse_namesake(layout: SheetLayout) -> None:
-    """A request offers the office's letters by their titles; this also keeps a second click from adding a twin."""
+    """Raise ValidationError if the layout is a custom letter and another one in use has the same title.
+
+    Users pick custom letters by title. The check also prevents a double submission from creating a duplicate.
+    """
     others = SheetLayout.objects.filter(code__startswith=f"{OWN_LETTER}-", valid_to=None).exclude(code=layout.code)
     if is_own_letter(layout.code) and others.filter(title=layout.title).exists():
         raise ValidationError(

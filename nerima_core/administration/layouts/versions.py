@@ -1,4 +1,4 @@
-"""Which version stands for a layout on a day, and which layouts the office is shown."""
+"""Selects the version of a layout that applies on a day, and the layouts that are listed for the office."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -16,12 +16,18 @@ from nerima_core.printing.seeds import OWN_LETTER, seeds_of
 
 
 def in_use_or_next(versions: Sequence[SheetLayout], day: date) -> SheetLayout:
-    """Of one layout's versions in their order: that of `day`, else the next, else the last."""
+    """Return the layout version in force on `day`, else the next one to begin, else the last one.
+
+    `versions` must belong to one layout and be in chronological order.
+    """
     return next((one for one in versions if day < (one.valid_to or date.max)), versions[-1])
 
 
 def listed(day: date, stored: QuerySet[SheetLayout] | None = None) -> list[SheetLayout]:
-    """One version of each layout, without the pattern of the own letters and other municipalities' papers."""
+    """Return the layouts to list for the office, each in the version that represents it on `day`.
+
+    Left out are the template for custom letters, other municipalities' layouts and those of disabled features.
+    """
     if stored is None:
         stored = SheetLayout.objects.all()
     by_code = groupby(stored.exclude(code=OWN_LETTER), key=attrgetter("code"))
@@ -31,18 +37,21 @@ def listed(day: date, stored: QuerySet[SheetLayout] | None = None) -> list[Sheet
 
 
 def is_on(code: str) -> bool:
-    """Whether the module of this layout's sheet is."""
+    """Return whether the feature that owns the layout with this code is switched on."""
     return features.is_on(code, *(one.code for one in all_sheets() if one.family and code.startswith(one.family)))
 
 
 def own_letter_pattern(day: date) -> SheetLayout:
-    """What a new letter of the office begins as; the seed, where the layouts are not stored yet."""
+    """Return the layout that serves as the template for a new custom letter (独自の通知書).
+
+    If none is stored yet, return an unsaved one built from the seed data.
+    """
     versions = list(SheetLayout.objects.filter(code=OWN_LETTER))
     return in_use_or_next(versions, day) if versions else SheetLayout(**seeds_of(OWN_LETTER)[0])
 
 
 def wrong_versions(versions: Iterable[SheetLayout]) -> list[SheetLayout]:
-    """Those with a part that cannot be filled."""
+    """Return the layout versions that contain an invalid text, such as one with a placeholder that cannot be filled."""
     return [one for one in versions if faults_of_parts(one.as_mapping())]
 
 

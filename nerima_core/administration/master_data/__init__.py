@@ -1,1 +1,1 @@
-"""マスタ管理: the declared pages on which the office maintains reference data."""
+"""Master data management (マスタ管理): pages for maintaining reference data, generated from `Master` declarations."""

@@ -1,4 +1,4 @@
-"""The admin of each master that has none of its own, from the master's declaration."""
+"""Generates a Django admin from the declaration of each master table that has no admin of its own."""
 
 from typing import Any, cast
 
@@ -12,7 +12,7 @@ from nerima_core.organization.admin_base import ReferenceAdmin
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.web.list_admin import column_cell
 
-# These are edited under マスタ管理 alone.
+# These models are edited only on the master data pages (マスタ管理).
 _LEFT_OUT = {
     "approvalpolicy", "closedday", "copypolicy", "executionpolicy", "feeschedule", "leadtime", "loggedsystem",
     "responsepolicy", "selfcheckitem", "synonymlist", "customfield",
@@ -20,7 +20,7 @@ _LEFT_OUT = {
 
 
 class MasterAdmin(ReferenceAdmin):
-    """Listed as under マスタ管理."""
+    """The admin for a master table, which lists the same rows and columns as the master data pages (マスタ管理)."""
 
     master: Master
 
@@ -33,7 +33,10 @@ class MasterAdmin(ReferenceAdmin):
 
 
 def register_masters() -> None:
-    """After the apps' own admins."""
+    """Register an admin for each master table that lacks one, and link every master's admin to its declaration.
+
+    Call this after the apps have registered their own admins.
+    """
     for one in all_masters().values():
         if one.model._meta.model_name not in _LEFT_OUT and not admin.site.is_registered(one.model):
             options = {"form": one.form, "action": one.action, "list_filter": one.filters, "search_fields": one.search}

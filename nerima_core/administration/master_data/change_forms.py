@@ -1,4 +1,4 @@
-"""The form that changes a dated setting from a day on."""
+"""The form that changes a dated setting from a given date onward."""
 
 from copy import copy
 from datetime import date
@@ -18,7 +18,10 @@ _CARRIES_ON = {"change": True, "keep": False}
 
 
 class ChangeForm(MasterForm):
-    """Opens with the present values. For an occasion, the fields that it does not concern are folded away."""
+    """The form that changes a dated setting from a given date, prefilled with the current values.
+
+    If it is opened for an `Occasion`, the fields that the occasion does not concern are collapsed.
+    """
 
     def __init__(self, *, timeline: Timeline, occasion: Occasion | None, **kwargs: object) -> None:
         super().__init__(instance=copy(timeline.shown), **kwargs)
@@ -37,10 +40,13 @@ class ChangeForm(MasterForm):
         self._add_own_fields()
 
     def explain_fallbacks(self) -> None:
-        """Add no help text, because the fields hold these values themselves."""
+        """Add no help text about fallback values, because this form prefills the fields with them."""
 
     def _ask_every_question(self) -> None:
-        """A first row decides all its questions, which an unticked box would do silently."""
+        """Replace each unchecked checkbox with a required yes/no question.
+
+        A setting's first row decides all its questions, and an unchecked checkbox would answer "no" unnoticed.
+        """
         for name, field in self.fields.items():
             if isinstance(field.widget, forms.CheckboxInput) and not self.initial.get(name):
                 self.fields[name] = yes_or_no(str(field.label), yes="はい", no="いいえ")
@@ -73,11 +79,13 @@ class ChangeForm(MasterForm):
         return [Section("その他の項目", fields, any(field.errors for field in fields))]
 
     def clean(self) -> dict[str, object] | None:
-        """Have the model validate the values for the period that they will hold in."""
+        """Point the instance at the period that starts on the change date, so that the model validates
+        for that period.
+        """
         if day := self.cleaned_data.get("effective_on"):
             self.instance = self.timeline.rest_from(day)
         elif self.is_first and self.timeline.rows:
-            self.instance = copy(self.timeline.rows[0])  # a row without a period would overlap it
+            self.instance = copy(self.timeline.rows[0])  # a row without a period would overlap the existing row
         return super().clean()
 
     def arguments(self) -> dict[str, object]:
@@ -91,7 +99,11 @@ class ChangeForm(MasterForm):
         }
 
     def _changes(self) -> dict[str, object]:
-        """An untouched fallback is not stored, so that it goes on following its source."""
+        """Return the new values of the model fields that differ from the row shown, by field name.
+
+        A prefilled fallback value that the user left alone is omitted, so that it continues to be derived from its
+        source.
+        """
         names = set(self.changed_data)
         if self.is_first:
             names |= self.fields.keys() - self.fallbacks.keys()

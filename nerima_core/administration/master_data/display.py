@@ -1,4 +1,4 @@
-"""A master's rows as its list and its pages show them."""
+"""Helpers that present a master table's rows on its list and detail pages."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -20,12 +20,12 @@ from nerima_core.organization.models import User
 from nerima_core.web.columns import DATE, NUMBER, Column, field_columns
 from nerima_core.web.last_day_columns import last_day_column
 
-_CELL = 60  # characters of a long text in a list
+_CELL = 60  # maximum characters of a text in a list
 _YES_OR_NO = {True: "はい", False: "いいえ"}
 
 
 def index_for(user: User) -> list[tuple[str, list[tuple[Master, bool]]]]:
-    """Under each heading its masters, and whether each has a row; one query."""
+    """Return the master data index as `[(heading, [(master, has_rows), ...]), ...]`, using one query."""
     masters = [master for master in all_masters().values() if master.is_on]
     asked = {f"has_{number}": Exists(master.model.objects.all()) for number, master in enumerate(masters)}
     found = list(zip(masters, User.objects.filter(pk=user.pk).annotate(**asked).values_list(*asked).get(), strict=True))
@@ -34,7 +34,10 @@ def index_for(user: User) -> list[tuple[str, list[tuple[Master, bool]]]]:
 
 
 def occasions_for(user: User) -> list[tuple[Occasion, Master, str]]:
-    """Return each occasion with its master and its form's URL, which is empty where only an administrator may write."""
+    """Return each occasion for changing a setting, with its master and its form's URL, in display order.
+
+    The URL is empty if the user may not edit that master.
+    """
     found = []
     for master in all_masters().values():
         if not master.is_on:
@@ -48,7 +51,10 @@ def occasions_for(user: User) -> list[tuple[Occasion, Master, str]]:
 
 
 def visible_rows(master: Master, user: User) -> QuerySet:
-    """As in the admin: all rows, unless the permission table has a rule for viewing them. With what names them."""
+    """Return the master's rows that the user may see, with the related rows that are needed to display them.
+
+    As in the admin, all rows are visible unless the permission table has a rule for viewing them.
+    """
     rows = master.model.objects.all()
     if related := list(_relations(master.model, depth=2)):
         rows = rows.select_related(*related)
@@ -58,12 +64,12 @@ def visible_rows(master: Master, user: User) -> QuerySet:
 
 
 def row_url(route: str, master: Master, row: Any) -> str:
-    """Of one of a row's pages."""
+    """Return the URL of the page named `route` for one row of the master."""
     return reverse(route, args=[master.code, row.pk])
 
 
 def columns_of(master: Master, today: date, *, may_edit: bool) -> list[Column]:
-    """The declared columns, the period, and the links to edit and to end a row."""
+    """Return the columns of the master's list: the declared ones, the period, and the action links if `may_edit`."""
     first, *rest = (_column(master, one) if isinstance(one, str) else one for one in master.columns)
     columns = [replace(first, link=lambda row: row_url("view_master", master, row), css=""), *rest]
     if master.has_period:
@@ -78,25 +84,28 @@ def columns_of(master: Master, today: date, *, may_edit: bool) -> list[Column]:
 
 
 def state_of(row: Any, today: date) -> str:
-    """Where today lies in the row's period."""
+    """Return the label for the row's period today: ended (終了), not yet begun (開始前) or active (有効)."""
     if row.valid_to and row.valid_to <= today:
         return "終了"
     return "開始前" if row.valid_from and today < row.valid_from else "有効"
 
 
 def state_chip(row: Any, today: date) -> Any:
-    """`state_of` as a chip."""
+    """Return a status chip that shows whether the row's period is active, ended or not yet begun."""
     state = state_of(row, today)
     return chip(state, "ok" if state == "有効" else "")
 
 
 def may_be_ended(master: Master, row: Any, today: date) -> bool:
-    """A row whose end has passed is corrected in its form."""
+    """Return whether the master's rows can be ended and this row has not ended yet.
+
+    An end date that has already passed is corrected in the edit form instead.
+    """
     return master.is_endable and state_of(row, today) != "終了"
 
 
 def terms_of(master: Master, row: Any) -> list[tuple[str, str]]:
-    """Label and text of each stored field of the row's form."""
+    """Return `(label, display text)` for each model field that the row's form shows."""
     stored = {field.name for field in row._meta.fields} - {REASON}
     fields = [field for field in form_for(master)(instance=row).visible_fields() if field.name in stored]
     return [

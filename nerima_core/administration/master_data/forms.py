@@ -1,4 +1,4 @@
-"""The forms of the master pages, made from a master's model and form."""
+"""The forms of the master data pages, built from each master's model and optional form class."""
 
 from collections.abc import Sequence
 from functools import cached_property
@@ -17,16 +17,16 @@ from nerima_core.organization.feature_fields import hide_settings
 from nerima_core.organization.features import is_on
 from nerima_core.web.forms import field_of
 
-REASON = "change_reason"  # as in the admin, whose forms ask for it under this name
+REASON = "change_reason"  # the same field name as in the admin's forms
 _LAST = ("position", "valid_from", "valid_to", "source_note", REASON, CONFIRMED)
 
 
 class MasterForm(WardFormMixin, LastDayForm, ConfirmingForm):
-    """A row with its lock, and with the reason where it is stored already."""
+    """The base form for a master row, with optimistic locking. Editing an existing row requires a reason."""
 
-    SECTIONS = ()  # two columns, as a CaseForm
+    SECTIONS = ()  # selects the two-column layout
     master: Master
-    shown: Sequence[str] = ()  # where the page asks for some fields only
+    shown: Sequence[str] = ()  # if set, the form has only these fields
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -50,7 +50,7 @@ class MasterForm(WardFormMixin, LastDayForm, ConfirmingForm):
 
     @cached_property
     def fallbacks(self) -> dict[str, str]:
-        """Return what holds today in place of the row's empty fields."""
+        """A dict from each empty field of the row to the fallback text that applies today in its place."""
         if self.master.fallbacks is None or self.shown:
             return {}
         texts = self.master.fallbacks(timezone.localdate())
@@ -62,11 +62,11 @@ class MasterForm(WardFormMixin, LastDayForm, ConfirmingForm):
 
     @property
     def first_fields(self) -> list[forms.BoundField]:
-        """For web/_sections.html."""
+        """The fields that web/_sections.html shows before any section: here, all visible fields."""
         return self.visible_fields()
 
     def add_error(self, field: str | None, error: Any) -> None:
-        """What the model says of a field that is not on this page stands above the form."""
+        """Add the error, turning it into a non-field error if its field is not on this form."""
         if isinstance(error, ValidationError) and hasattr(error, "error_dict"):
             for name, errors in error.error_dict.items():
                 self.add_error(None if name == NON_FIELD_ERRORS else name, errors)
@@ -74,7 +74,7 @@ class MasterForm(WardFormMixin, LastDayForm, ConfirmingForm):
             super().add_error(field if field in self.fields else None, error)
 
     def _prepare_select(self, name: str, field: Any) -> None:
-        """Words for the empty choice; the only choice of a required field is chosen."""
+        """Label the select's empty choice, and preselect the choice of a required field that has only one."""
         empty = "選択してください" if field.required else "指定しない"
         if hasattr(field, "queryset"):
             if keys := [key.name for key in field.queryset.model._meta.fields if key.is_relation]:
@@ -93,7 +93,10 @@ class MasterForm(WardFormMixin, LastDayForm, ConfirmingForm):
 def form_for(
     master: Master, *, shown: Sequence[str] = (), base: type[MasterForm] = MasterForm
 ) -> type[forms.ModelForm]:
-    """The master's own form, with its checks, in the application's look."""
+    """Build the ModelForm class for a master, combining `base` with the master's own form and its validation.
+
+    `shown` restricts the form to those fields.
+    """
     own = getattr(master.form, "Meta", None)
     fields = master.fields or getattr(own, "fields", "__all__")
     meta = type(
@@ -108,6 +111,9 @@ def form_for(
 
 
 def _choice_label(row: Any) -> str:
-    """A department and its predecessor may bear one name."""
+    """Return the row's label in a select, marked 「（終了）」 if it has ended.
+
+    The mark is needed because a department and its predecessor may have the same name.
+    """
     end = getattr(row, "valid_to", None)
     return f"{row}（終了）" if end and end <= timezone.localdate() else str(row)

@@ -20,7 +20,7 @@ from nerima_core.web.columns import Column
 
 
 class Group(Enum):
-    """The headings of the index, in its order."""
+    """The headings of the master data index page, in display order."""
 
     ORGANIZATION = "組織・利用者"
     REGISTERS = "台帳"
@@ -31,16 +31,18 @@ class Group(Enum):
     PUBLICATION = "公表・様式"
 
 
-# (row, the form's cleaned data, actor, reason) → the request that waits for a second administrator, if any
+# (row, the form's cleaned data, actor, reason) → the access change that awaits a second administrator, if any
 Save = Callable[[Any, Mapping[str, Any], User, str], AccessChange | None]
 
 
 @dataclass(frozen=True)
 class Occasion:
-    """Something that happens in an office and calls for a setting. The index lists these first, by `order`.
+    """A real-world event that calls for changing a setting, such as a new mayor taking office.
 
-    fields    those that it concerns; the form folds the others away
-    see_also  other masters by code, each with what must be changed there
+    The master data index lists occasions first, sorted by `order`.
+
+    fields    the fields that the event concerns; the form collapses the others
+    see_also  a dict from the code of another master to a description of what to change there
     """
 
     code: str
@@ -52,38 +54,38 @@ class Occasion:
 
 @dataclass(frozen=True)
 class Master:
-    """A tracked table with pages for its list, a row, a new row, an edit and the end of a row's validity.
+    """The declaration of a master table, from which its list, detail, create, edit and end pages are generated.
 
-    code         in the URLs
-    description  one sentence on the index and above the form
-    columns      fields' names or columns; the period is added where the model has `valid_to`
-    name         on its pages, in place of the model's
-    form         a model form with further fields or checks; the admin's, where that has one
-    fields       those of the form, where neither it names them nor all editable ones are meant
-    optional_notes  what stands in place of 「任意」 behind a field that some rows require
-    action       the rule that allows writing, and the name of the write in the trail
-    search       the fields of the search box
-    filters      fields with choices, each a drop-down
-    initial      what the form of a new row opens with
-    save         in place of `save_as`
-    effects      what an edit changes in stored rows, which is then asked about
-    note         a caution above the form of a stored row
-    is_single    at most one row, which `create_url` opens once it exists
-    has_default  a single row's `initial` holds until it is saved, so the index leads straight to its form
-    can_create   whether rows are added here
-    can_end      False where another procedure ends a row
-    create_page  a route that creates more than the bare row, for those who may open it
-    after_create where a new row leads, in place of the list
-    after_save   where any save leads the user, unless it gives an empty URL
-    listed       narrows the rows of its list
-    links        labels and URLs on a row's page
-    series       the fields that the periods of one setting share; empty where the table is one setting, and None
-                 where its rows are items of a list
-    can_change   False where a row cannot be followed by a changed copy, as when its name is unique or cases are
-                 counted by it
-    fallbacks    what holds on a day for the fields that are empty
-    may_stay_undecided  whether a first row can leave its questions open
-    occasions    what leads an office to it
+    code         identifies the master in URLs
+    description  one sentence, shown on the index and above the form
+    columns      field names or Columns for the list; the period is added if the model has one
+    name         the title of the pages, instead of the model's verbose name
+    form         a ModelForm with extra fields or validation; use the admin's form if there is one
+    fields       the form's fields; by default those that `form` names, else all editable ones
+    optional_notes  by field, the text shown instead of "optional" (任意) if some rows require the field
+    action       the permission rule for writing, which is also the action recorded in the audit trail
+    search       the fields that the search box searches
+    filters      fields with choices, each shown as a drop-down filter
+    initial      returns the initial values for a new row
+    save         saves a row, instead of `save_as`
+    effects      describes how an edit affects stored rows, for the user to confirm
+    note         a warning shown above the form of an existing row
+    is_single    the table has at most one row, which `create_url` edits once it exists
+    has_default  the single row's `initial` values apply until it is saved, so the index links to its form
+    can_create   whether rows can be added on these pages
+    can_end      False if rows are ended by another procedure
+    create_page  the URL name of a page that creates more than the bare row, for users who may open it
+    after_create returns the URL to redirect to after creating a row, instead of the list
+    after_save   returns the URL to redirect the user to after any save, or "" for the usual one
+    listed       narrows the QuerySet of the list
+    links        returns (label, URL) pairs for a row's page
+    series       the fields shared by all periods of one setting; empty if the whole table is one setting,
+                 and None if its rows are independent items of a list
+    can_change   False if a row cannot be succeeded by a changed copy, as when its name is unique or cases
+                 are counted by it
+    fallbacks    returns the texts that apply on a day in place of empty fields
+    may_stay_undecided  whether the first row may leave its yes/no questions unanswered
+    occasions    the events that call for changing this master
     """
 
     code: str
@@ -120,27 +122,27 @@ class Master:
 
     @property
     def title(self) -> str:
-        """Return its own name, or else that of its model."""
+        """The master's display name: `name` if set, else the model's verbose name."""
         return self.name or str(self.model._meta.verbose_name)
 
     @property
     def is_on(self) -> bool:
-        """Whether its module is; a module owns a master by its code, or by its app."""
+        """Whether the feature that owns this master, by its code or by its app, is switched on."""
         return features.is_on(self.code, self.model._meta.app_label)
 
     @property
     def has_period(self) -> bool:
-        """Whether a row holds from `valid_from` until before `valid_to`."""
+        """Whether the master's model has a validity period: `valid_from` (inclusive) and `valid_to` (exclusive)."""
         return {"valid_from", "valid_to"} <= {field.name for field in self.model._meta.fields}
 
     @property
     def is_endable(self) -> bool:
-        """Whether it has the page that ends a row's validity."""
+        """Whether the master has a page that ends a row's validity."""
         return self.can_end and self.has_period
 
     @property
     def is_changeable(self) -> bool:
-        """Say whether it has the page that changes a row from a day on."""
+        """Whether the master has a page that changes a row from a given date onward."""
         return self.can_change and self.is_endable
 
     @property
@@ -158,17 +160,17 @@ class Master:
 
     @property
     def list_url(self) -> str:
-        """Of its rows."""
+        """The URL of the list of the master's rows."""
         return reverse("master_rows", args=[self.code])
 
     @property
     def index_url(self) -> str:
-        """Where the index leads."""
+        """The URL that the index links to for this master: its form if it has a default, else its list."""
         return self.create_url if self.has_default else self.list_url
 
     @property
     def create_url(self) -> str:
-        """Of the form for a new row."""
+        """The URL of the form for a new row of the master."""
         return reverse("create_master", args=[self.code])
 
 
@@ -176,7 +178,10 @@ _MASTERS: dict[str, Master] = {}
 
 
 def register(*masters: Master) -> None:
-    """Called by an app's `masters.py`."""
+    """Add the masters to the registry. Each app calls this from its `masters.py`.
+
+    Raises ValueError if a code is already taken.
+    """
     for master in masters:
         if _MASTERS.setdefault(master.code, master) is not master:
             raise ValueError(f"two masters have the code {master.code!r}")
@@ -184,6 +189,9 @@ def register(*masters: Master) -> None:
 
 @cache
 def all_masters() -> Mapping[str, Master]:
-    """By code. Loaded after the apps' admins, with which the declarations share forms."""
+    """Return all registered masters by code, importing each app's `masters.py` on the first call.
+
+    They are loaded after the apps' admins, because the declarations share forms with them.
+    """
     autodiscover_modules("masters")
     return _MASTERS

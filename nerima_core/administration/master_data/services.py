@@ -1,4 +1,4 @@
-"""The writes of the master pages."""
+"""Services that save master rows and change dated settings."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -21,13 +21,16 @@ from nerima_core.organization.models import AccessChange, Assignment, User
 
 @dataclass(frozen=True)
 class Revision:
-    """What a form that came too late continues from."""
+    """The current lock number, passed to StaleEdit so that a stale form can be resubmitted with it."""
 
     lock: int
 
 
 def lock_of(row: Any) -> int:
-    """The number of the row's last history row, so that a write from anywhere is noticed; 0 for a new row."""
+    """Return the row's optimistic lock number: the ID of its latest history row, or 0 for a new row.
+
+    Using the history means that a write from any code path is noticed.
+    """
     return 0 if row.pk is None else row.history.aggregate(last=Max("history_id"))["last"] or 0
 
 
@@ -35,13 +38,14 @@ def lock_of(row: Any) -> int:
 def save_master(
     row: Any, *, master: Master, values: Mapping[str, Any], lock: int, reason: str, actor: User, confirmed: str = ""
 ) -> AccessChange | None:
-    """Write `row`, which a valid form with the cleaned `values` has filled; returns a request that awaits approval.
+    """Save a master row that a valid form has filled in; `values` is that form's cleaned data.
 
-    Raises NotPermitted, ReasonRequired, StaleEdit, Unconfirmed, ValidationError and DomainError.
+    Return the AccessChange if the save awaits a second administrator's approval, else None. Raises NotPermitted,
+    ReasonRequired, StaleEdit, Unconfirmed, ValidationError and DomainError.
     """
     rules.require_action(actor, master.action)
     if isinstance(row, User | Assignment):
-        lock_organization()  # before the row, as a table of moves takes its locks
+        lock_organization()  # before the row, in the same lock order as bulk staff moves
     if row.pk is not None:
         master.model.objects.select_for_update(of=("self",)).get(pk=row.pk)
         if lock != (current := lock_of(row)):
@@ -70,7 +74,10 @@ def _write(row: Any, master: Master, values: Mapping[str, Any], actor: User, rea
 
 
 def _refuse_duplicate(row: Any, master: Master) -> None:
-    """Rows are never deleted, so a form that is sent twice must not leave two."""
+    """Raise DomainError if a row with the same editable values already exists.
+
+    Master rows are never deleted, so a form that is submitted twice must not create two.
+    """
     fields = [field for field in row._meta.concrete_fields if field.editable and not field.primary_key]
     if master.model.objects.filter(**{field.attname: getattr(row, field.attname) for field in fields}).exists():
         raise DomainError(f"同じ内容の{master.title}が既に登録されています。一覧で確認してください。")
@@ -89,12 +96,13 @@ def change_setting(
     actor: User,
     confirmed: str = "",
 ) -> DatedRow:
-    """End the period in force before `on`, and continue it with `changes`. Return the row that begins on `on`.
+    """Apply `changes` to a dated setting from the date `on`, and return the row that begins on that date.
 
-    `carries_on` says whether later periods take the changes too. Raises as `save_master`.
+    The period in force is ended on the day before. `carries_on` says whether later periods get the changes too. Raises
+    the same exceptions as `save_master`.
     """
     rules.require_action(actor, master.action)
-    User.objects.select_for_update().earliest("pk")  # a setting's first row has no predecessor to lock
+    User.objects.select_for_update().earliest("pk")  # serializes changes even if the setting has no row to lock yet
     list(rows_of(master, shown).select_for_update(of=("self",)))
     timeline = Timeline(master, shown)
     if lock != timeline.lock():
@@ -136,7 +144,11 @@ def _check_day(timeline: Timeline, day: date) -> None:
 def _later_rows(
     timeline: Timeline, changes: Mapping[str, object], day: date, carries_on: bool | None
 ) -> list[DatedRow]:
-    """A later period would undo the change. That is right for an acting mayor, and wrong for a moved counter."""
+    """Return the periods after `day` that must also get the changes: those that differ if `carries_on`, else none.
+
+    An unchanged later period undoes the change, which is right for an acting mayor but wrong for a relocated counter.
+    So ValidationError is raised if such periods exist and `carries_on` is None.
+    """
     rows = [row for row in timeline.rows_after(day) if _differs(row, changes)]
     if rows and carries_on is None:
         message = "変更日より後に始まる期間には、別の内容が登録されています。その期間も変更するか選択してください。"
@@ -151,7 +163,10 @@ def _differs(row: DatedRow, values: Mapping[str, object]) -> bool:
 
 
 def _save_period(row: DatedRow, values: Mapping[str, object], master: Master, actor: User, reason: str) -> list[str]:
-    """Return the effects, which are confirmed together for all periods."""
+    """Set `values` on the row, validate and save it, and return descriptions of its effects on other rows.
+
+    The caller has the effects of all periods confirmed together.
+    """
     for name, value in values.items():
         setattr(row, name, value)
     effects = _checked_effects(row, master)

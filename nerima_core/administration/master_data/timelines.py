@@ -24,7 +24,10 @@ else:
 
 
 def rows_of(master: Master, row: DatedRow) -> QuerySet:
-    """Return the rows that precede and follow `row`, with `row` itself."""
+    """Return all periods of the setting that `row` belongs to, in chronological order.
+
+    If the master has no `series`, the result contains only `row`.
+    """
     rows: QuerySet = master.model.objects.order_by(F("valid_from").asc(nulls_first=True), "pk")
     if master.series is None:
         return rows.filter(pk=row.pk)
@@ -32,7 +35,10 @@ def rows_of(master: Master, row: DatedRow) -> QuerySet:
 
 
 def present_row(master: Master, today: date) -> DatedRow | None:
-    """Return the row that a change starts from, unsaved if none is in force. None means that the user must choose."""
+    """Return the row that a change of the setting starts from, or None if the user must choose one.
+
+    For a table that is a single setting with no row in force, return an unsaved row with the initial values.
+    """
     rows: list[DatedRow] = list(master.model.objects.as_of(today))
     if master.is_one_setting and not rows:
         rows = [master.model(**master.initial())]
@@ -42,7 +48,7 @@ def present_row(master: Master, today: date) -> DatedRow | None:
 
 
 class Timeline:
-    """Holds the periods of the setting that `shown` belongs to."""
+    """All periods of the dated setting that the row `shown` belongs to, in chronological order."""
 
     def __init__(self, master: Master, shown: DatedRow) -> None:
         self.master = master
@@ -50,19 +56,22 @@ class Timeline:
         self.rows: list[DatedRow] = list(rows_of(master, shown))
 
     def lock(self) -> int:
-        """Return a number that rises with each write to any of the periods."""
+        """Return an optimistic lock number that increases with each write to any of the setting's periods."""
         trail = self.master.model.history.filter(id__in=[row.pk for row in self.rows])
         return int(trail.aggregate(last=Max("history_id", default=0))["last"])
 
     def row_on(self, day: date) -> DatedRow | None:
-        """Where a table allows periods to overlap, the last to begin holds."""
+        """Return the row in force on `day`, or None. If periods overlap, the one that began last wins."""
         return next((row for row in reversed(self.rows) if in_force(row, day)), None)
 
     def rows_after(self, day: date) -> list[DatedRow]:
         return [row for row in self.rows if row.valid_from and row.valid_from > day]
 
     def rest_from(self, day: date) -> DatedRow:
-        """Return a copy of the row in force that begins on `day`, or a new row that fills the gap there."""
+        """Return a copy of the row in force on `day`, with its period starting on `day`.
+
+        If no row is in force then, return a new row that lasts until the next period.
+        """
         if current := self.row_on(day):
             rest = copy(current)
         else:
@@ -73,6 +82,6 @@ class Timeline:
 
 
 def as_new(row: DatedRow) -> DatedRow:
-    """Return an unsaved row with the same values."""
+    """Return an unsaved copy of the row, without its primary key."""
     fields = [field for field in row._meta.concrete_fields if not field.primary_key]
     return type(row)(**{field.attname: getattr(row, field.attname) for field in fields})

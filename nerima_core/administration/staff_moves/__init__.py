@@ -1,1 +1,4 @@
-"""一括異動の表: from a personnel list or typed rows to the lines of `organization.staff_moves.plans`."""
+"""Input for bulk staff moves (一括異動).
+
+Turns a personnel list or manually entered rows into the lines that `organization.staff_moves.plans` works with.
+"""

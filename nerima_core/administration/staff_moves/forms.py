@@ -1,4 +1,4 @@
-"""The form of 一括異動."""
+"""The form for bulk staff moves (一括異動)."""
 
 from collections.abc import Callable
 from typing import Any
@@ -19,13 +19,13 @@ from nerima_core.organization.staff_moves.plans import Plan, StaffMoveLine
 from nerima_core.organization.staff_moves.services import NOTHING_MOVES
 from nerima_core.web.forms import StepForm, date_field, textarea_field
 
-MOST_ROWS = 600  # their cells stay within the fields of one request
+MOST_ROWS = 600  # keeps the cells within the limit on the fields of one request
 BLANK_ROWS = 30
 SHOWN_FAULTS = 50
 
 
 class TableWidget(RowsWidget):
-    """Takes more rows than a record's."""
+    """The input table for staff moves. It drops rows that contain only whitespace."""
 
     row_name = "異動者"
 
@@ -34,7 +34,10 @@ class TableWidget(RowsWidget):
 
 
 class MovesForm(StepForm):
-    """What is uploaded or pasted joins the rows, where it can be corrected. Once valid, it has `lines` and `plan`."""
+    """The form for bulk staff moves (一括異動). Once it is valid, `lines` and `plan` are set.
+
+    Uploaded and pasted rows are appended to the input table, where the user can correct them.
+    """
 
     on = date_field("異動の日", help_text="例：R9.4.1。現在の担当は前日で終了します。")
     reason = textarea_field("理由", 2, help_text="例：令和9年4月1日付けの人事異動")
@@ -77,7 +80,7 @@ class MovesForm(StepForm):
             self.notes.append(
                 f"登録のない職員の{len(unknown):,}行を除外しました：{names}{'ほか' * (len(unknown) > SHOWN_FAULTS)}"
             )
-            if len(rows) > MOST_ROWS:  # else they stay on the page, where a mistyped one can be corrected
+            if len(rows) > MOST_ROWS:  # otherwise keep them on the page, so that a typo can be corrected
                 rows = [row for row in rows if not reader.is_unknown(row)]
         if len(rows) > MOST_ROWS:
             raise forms.ValidationError(
@@ -100,7 +103,7 @@ class MovesForm(StepForm):
         return data
 
     def _gathered(self) -> list[Row]:
-        """The typed rows, and behind them those of the text and of the file."""
+        """Return the rows entered in the table, followed by the pasted rows and the uploaded file's rows."""
         data = self.cleaned_data
         rows = list(data.get("rows") or [])
         if rows and personnel_lists.is_header(list(rows[0].values())):
@@ -124,7 +127,9 @@ class MovesForm(StepForm):
         return rows
 
     def _show(self, rows: list[Row]) -> None:
-        """From here on the page holds the rows, so that nothing is read twice."""
+        """Write `rows` into the form's bound data and clear the pasted text, so that a resubmission adds
+        nothing twice.
+        """
         sent: Any = self.data
         self.data = sent = sent.copy()
         for column in COLUMNS:

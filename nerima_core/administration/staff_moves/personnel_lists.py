@@ -1,4 +1,4 @@
-"""A personnel list, uploaded or pasted, as rows of the table. The import's reader finds its headings and entries."""
+"""Parses an uploaded or pasted personnel list into rows for the staff moves table, using the import's reader."""
 
 from collections.abc import Sequence
 from itertools import product
@@ -33,7 +33,10 @@ NO_HEADINGS = (
 
 
 def _sided(label: str, nouns: Sequence[str], sides: Sequence[str]) -> Column:
-    """「新所属」, 「所属（新）」 and the like. The former side is declared, so it is never taken for the new."""
+    """Return a column that matches headings with an old or new qualifier, such as 「新所属」 or 「所属（新）」.
+
+    The columns for the old side are declared too, so that they are never mistaken for the new ones.
+    """
     also = [words for side, noun in product(sides, nouns) for words in (side + noun, f"{noun}({side})")]
     return Column(label, label, also=[*(also or nouns), *_ALONE.get(label, ())])
 
@@ -54,12 +57,15 @@ _READ = [
 
 
 def is_header(cells: Sequence[str]) -> bool:
-    """Whether a pasted row holds headings."""
+    """Return whether a pasted row looks like the header row of a personnel list."""
     return Headings(_READ, {}).score((cell,) for cell in cells if cell) > 1
 
 
 def read_pasted(text: str) -> tuple[list[Row], list[str]]:
-    """As `read_file`. Cells copied without their headings are in the order of the page's columns."""
+    """Parse a pasted personnel list into its rows and notes about what was not read. Raises TableError.
+
+    Tab-separated cells without a header row are taken to be in the order of the page's columns.
+    """
     lines = [line.split("\t") for line in text.splitlines()]
     if "\t" in text and not any(map(is_header, lines[:30])):
         text = "\t".join(column.label for column in COLUMNS) + f"\n{text}"
@@ -67,12 +73,13 @@ def read_pasted(text: str) -> tuple[list[Row], list[str]]:
 
 
 def read_file(name: str, content: bytes) -> tuple[list[Row], list[str]]:
-    """The rows, and a sentence for whatever of the file is not in them. Raises TableError."""
+    """Parse a personnel list file into its rows and notes about what was not read. Raises TableError."""
     book = read_as_seen(name, content)
     if not any(sheet.rows for sheet in book.sheets):
         raise TableError("表にデータがありません。")
     found = understand([book], _READ, Options())
-    # Beside 新所属, a plain 所属 is the former one; so are the 部 and the 職名 that go with it.
+    # If the list has both 新所属 (new department) and a plain 所属, the plain one is the old department, and the plain
+    # 部 (division) and 職名 (job title) are the old ones too.
     sides = ("新",) if "新所属" in found.labels and "所属" in found.labels else ("新", "")
     label = {noun: next((side + noun for side in sides if side + noun in found.labels), "") for noun in NOUNS}
     label["役割"] = next((one for one in ("新役割", "役割") if one in found.labels), "")
@@ -92,7 +99,10 @@ def read_file(name: str, content: bytes) -> tuple[list[Row], list[str]]:
 
 
 def _require_unambiguous(found: ParsedImport, labels: set[str]) -> None:
-    """Of 「所属（R8）」 and 「所属（R9）」 the reader would take the first."""
+    """Raise TableError if two columns match one heading ambiguously, or if the reader rejected the table.
+
+    Given 「所属（R8）」 and 「所属（R9）」, the reader would otherwise silently take the first.
+    """
     headings, sources = Headings(_READ, {}), list(found.sources.values())
     for dropped in (source for source in sources if not source.target):
         label = headings.find(dropped.parts)[0]

@@ -1,4 +1,4 @@
-"""The people, departments and roles that the texts of the table's rows mean."""
+"""Resolves the texts in the staff moves table to users, departments and roles."""
 
 import re
 from collections import defaultdict
@@ -18,16 +18,19 @@ from nerima_core.organization.models import Department, User
 from nerima_core.organization.staff_moves.hooks import followers
 from nerima_core.organization.staff_moves.plans import StaffMoveLine
 
-LONGEST = 200  # characters of a cell
+LONGEST = 200  # maximum characters in a cell
 _RETIRES = re.compile("退職|辞職|退任|任期満了|^終了$")
-_GOES_OUT = re.compile("派遣|出向|転出|休職")  # leaves, unless the row names a department
+_GOES_OUT = re.compile("派遣|出向|転出|休職")  # the person leaves, unless the row names a department
 _BESIDES = re.compile("兼務|兼任|併任|兼")
 _MOVES = re.compile("異動|転任|転入|転出|配置換|昇任|昇格|降任|採用|再任用|復職|復帰|留任|継続")
-_NOBODY = {"未定", "ナシ", "無", "-"}  # as name_key has them
+_NOBODY = {"未定", "ナシ", "無", "-"}  # "no successor", as normalized by `name_key`
 
 
 class LineReader:
-    """`faults` name their rows; `notes` say where a row was read otherwise than it is written."""
+    """Converts rows of the staff moves table into StaffMoveLine objects.
+
+    `faults` collects error messages with their row numbers. `notes` reports rows that were not read literally.
+    """
 
     def __init__(self, rows: Sequence[Row], on: date) -> None:
         self.on, self.book = on, DepartmentBook()
@@ -44,12 +47,12 @@ class LineReader:
         self.listed = {number: name for one in followers() for number, name in one.known(numbers, on).items()}
 
     def is_unknown(self, row: Row) -> bool:
-        """Whether the row names somebody who is neither a user nor on a follower's list."""
+        """Return whether the row names a person who is neither an active user nor on another app's staff list."""
         number, name = sign_in_name(row["number"]), row["name"].strip()
         return bool(number or name) and not self._candidates(number, name) and number not in self.listed
 
     def read(self, rows: Sequence[Row], *, skips_unknown: bool = False) -> list[StaffMoveLine]:
-        """The lines of the rows without a fault."""
+        """Return a StaffMoveLine for each valid row, and add an error to `faults` for each invalid one."""
         lines = []
         for place, row in enumerate(rows, start=1):
             if skips_unknown and self.is_unknown(row):
@@ -87,7 +90,10 @@ class LineReader:
         )
 
     def _candidates(self, number: str, name: str) -> list[User]:
-        """By number, else by name: a 利用者名 need not be the staff number. One that is another number rules out."""
+        """Return the active users that match the staff number, or else the name.
+
+        A username need not be the staff number. If a number is given, users with another numeric username do not match.
+        """
         number = sign_in_name(number)
         if number in self.users:
             return [self.users[number]]
@@ -123,7 +129,10 @@ class LineReader:
         return found[0]
 
     def _successor(self, text: str) -> User | None:
-        """A number, a name, or both."""
+        """Return the user that a successor cell names by staff number, name or both; None if it names nobody.
+
+        Raises ValueError if no user or several users match.
+        """
         if not text or name_key(text) in _NOBODY:
             return None
         words = re.split(r"[\s()]+", sign_in_name(text))
@@ -138,7 +147,10 @@ class LineReader:
         return self._one(found, text)
 
     def _destination(self, text: str, kind: str) -> tuple[Department | None, str]:
-        """None for who leaves; and the title, where the cell ends with one (「収納課長」)."""
+        """Return the destination department (None if the person leaves) and any job title that ends the cell.
+
+        「収納課長」 is an example of a cell with a title. Raises ValueError for an invalid destination or kind of move.
+        """
         if _RETIRES.search(kind) or _RETIRES.fullmatch(name_key(text).strip("()")):
             return None, ""
         if not text and _GOES_OUT.search(kind):
@@ -161,7 +173,11 @@ class LineReader:
             raise ValueError(f"役割{error}") from None
 
     def _check_day(self, text: str, *, leaves: bool) -> None:
-        """A retirement is dated the last day of service."""
+        """Raise ValueError if the row has a date that differs from the date of the moves.
+
+        The row of a person who leaves may be dated one day earlier, because a retirement is dated the last day of
+        service.
+        """
         day = day_of(text)
         if day and day != self.on and not (leaves and day == self.on - timedelta(days=1)):
             raise ValueError(
@@ -170,5 +186,5 @@ class LineReader:
 
 
 def _number_key(number: str) -> str:
-    """Excel drops leading zeros."""
+    """Normalize a staff number or username for matching, ignoring case and the leading zeros that Excel drops."""
     return number.lstrip("0") if number.isdecimal() else number.casefold()

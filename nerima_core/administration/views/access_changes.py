@@ -17,7 +17,7 @@ _CHANGES = AccessChange.objects.select_related("user", "actor")
 
 
 class AccessChangeListView(ListView):
-    """The requests that wait stand above."""
+    """The list of access changes (権限の変更), with the pending requests shown above it."""
 
     template_name = "signin/access_change_list.html"
     title = "権限の変更"
@@ -34,7 +34,7 @@ class AccessChangeListView(ListView):
     exportable = False
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
-        """What waits, for those who may approve it."""
+        """Add the pending requests, grouped by batch, if the user may approve them."""
         may = rules.may(self.user, "approve_access_change")
         together: dict[object, list[AccessChange]] = {}
         for change in self.get_queryset().filter(status=AccessChangeStatus.PENDING) if may else []:
@@ -48,13 +48,13 @@ class _DecisionView(ActionView):
 
 
 class ApproveAccessChangeView(_DecisionView):
-    """権限の変更の承認."""
+    """Approves a pending access change (権限の変更)."""
 
     service = approvals.approve_access_change
     success_message = "承認しました。"
 
     def perform(self) -> Any:
-        """What was asked for may no longer be valid."""
+        """Approve the change. If it has become invalid since it was requested, tell the user to reject it instead."""
         try:
             return super().perform()
         except ValidationError as refusal:
@@ -63,7 +63,7 @@ class ApproveAccessChangeView(_DecisionView):
 
 
 class RejectAccessChangeView(_DecisionView):
-    """権限の変更の却下."""
+    """Rejects a pending access change (権限の変更)."""
 
     service = approvals.reject_access_change
     success_message = "申請を却下しました。"

@@ -1,4 +1,4 @@
-"""閉庁日: the days off that deadlines move from. Read-only: `common.working_days` fixes them."""
+"""The read-only page of closed days (閉庁日), which shift deadlines. They are defined in `common.working_days`."""
 
 from datetime import timedelta
 
@@ -13,7 +13,7 @@ from nerima_core.common.working_days import holiday_name
 
 @require_GET
 def closed_day_list(request: HttpRequest) -> HttpResponse:
-    """The rule, and the holidays of this fiscal year and the next."""
+    """Show the rule for closed days and the holidays of this fiscal year and the next."""
     this_year = fiscal_year.of(timezone.localdate())
     years = []
     for year in (this_year, this_year + 1):

@@ -1,4 +1,4 @@
-"""使用する機能: the page on which modules are switched on and off."""
+"""The page on which features are switched on and off (使用する機能)."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""取込みの内容の確認: the sheet with the fate of each cell, the questions, and the entries as they will be stored."""
+"""The pages for reviewing an import: each cell's outcome, the open questions, and the entries to be stored."""
 
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
@@ -36,14 +36,14 @@ from nerima_core.web.error_handling import errors_to_form, errors_to_message
 from nerima_core.web.filters import ChipFilter
 from nerima_core.web.lists import ListView
 
-_LONG = 40  # characters from which a value is corrected in a box of several lines
+_LONG = 40  # a value with more characters is corrected in a textarea
 
 
 class ViewImportView(ListView):
-    """What each row would do, or has done.
+    """The review page of an import run, which shows what importing each row would do or has done.
 
-    `?sheet=&row=` choose the part of the sheet, `range` its cells, `page` the entries, `line` and `column` the value
-    that is being corrected.
+    Query parameters: `sheet` and `row` select the part of the spreadsheet, `range` its selected cells, `page` the page
+    of entries, and `line` and `column` the value being corrected.
     """
 
     template_name = "exchange/import_run.html"
@@ -52,7 +52,7 @@ class ViewImportView(ListView):
     filters = [ChipFilter("outcome")]
     exportable = False
     permission = "view_importrun"
-    form: Any = None  # the one that was sent and refused
+    form: Any = None  # the submitted form, if it was rejected
 
     @cached_property
     def run(self) -> ImportRun:
@@ -73,7 +73,7 @@ class ViewImportView(ListView):
 
     @cached_property
     def addable_sections(self) -> dict[str, dict[str, str]]:
-        """The unknown 課 that can be added, by the key of their question."""
+        """The unknown sections (課) in the import that the user may create, keyed by the question about each."""
         labels = [label for label, column in self.register_columns.items() if isinstance(column.widget, DepartmentName)]
         questions = [question for question in self.report.get("questions", ()) if "value" in question]
         asked = [question for question in questions if question["column"] in labels]
@@ -86,7 +86,7 @@ class ViewImportView(ListView):
         }
 
     def number(self, name: str) -> int | None:
-        """Of the query string, as far as a column holds it."""
+        """Return the query parameter `name` as an integer capped at 2**31 - 1, or None if it is missing or invalid."""
         found = parse_pk(self.request.GET.get(name, ""))
         return found if found is None else min(found, 2**31 - 1)
 
@@ -106,7 +106,7 @@ class ViewImportView(ListView):
         return self.run.found.all()
 
     def paginate(self, rows: Any) -> ListPage:
-        """A row of the sheet that is asked for brings its entries along."""
+        """Paginate the entries. If only a spreadsheet row is requested, show the page that contains its entries."""
         if "row" in self.request.GET and not self.request.GET.keys() & {"page", "outcome"} and self.part_at is not None:
             self.request.GET = QueryDict(
                 query_string_with(self.request.GET, page=self.report["parts"][self.part_at][2])[1:]
@@ -115,7 +115,7 @@ class ViewImportView(ListView):
 
     @cached_property
     def outcomes(self) -> dict[str, str]:
-        """Their labels in this register."""
+        """A dict from each row outcome to its label for the register being imported."""
         return dict(Outcome.choices) | {Outcome.SAME: registers.get(self.run.register).same_label or Outcome.SAME.label}
 
     def outcome_choices(self) -> list[tuple[str, str]]:
@@ -133,7 +133,10 @@ class ViewImportView(ListView):
 
     @cached_property
     def labels(self) -> list[str]:
-        """An import of an earlier release has not kept them."""
+        """The labels of the register's columns to show for each entry.
+
+        An import run from an earlier release did not store them, so the exported columns are used for it.
+        """
         exported = [label for label, column in self.register_columns.items() if column.exported]
         return [label for label in self.report.get("labels", exported) if label in self.register_columns]
 
@@ -151,11 +154,14 @@ class ViewImportView(ListView):
 
     @cached_property
     def here(self) -> str:
-        """Links name it, because a refused form shows this page under its own address."""
+        """The URL of the review page.
+
+        Links must spell it out, because a rejected form shows the page at its own URL.
+        """
         return reverse("view_import", args=[self.run.pk])
 
     def url(self, **changed: object) -> str:
-        """This page at the same place, with nothing being corrected."""
+        """Return the review page's URL at the current position, with no value being corrected and `changed` applied."""
         return self.here + query_string_with(
             self.request.GET, **{"page": self.number("page") or "", "line": "", "column": ""} | changed
         )
@@ -185,11 +191,15 @@ class ViewImportView(ListView):
         return context
 
     def _page_url(self, link: str) -> str:
-        """The sheet follows the entries."""
+        """Turn a pager link into a URL of this page without a spreadsheet position, so that the position matches the
+        page.
+        """
         return link and self.url(page=QueryDict(link.removeprefix("?"))["page"], sheet="", row="", range="")
 
     def _linked(self, question: dict[str, Any]) -> dict[str, Any]:
-        """With the addresses of its cells, and of the correction of the first."""
+        """Return the question with the URLs of its cells, a URL for correcting the first cell, and its
+        answer options.
+        """
 
         def url(place: dict[str, Any], **more: object) -> str:
             where = {name: place[name] or "" for name in ("row", "range", "page")}
@@ -199,7 +209,7 @@ class ViewImportView(ListView):
         is_value = places and "line" in question and question["column"] in self.labels
         edit_url = url(places[0], line=question["line"], column=question["column"]) if is_value else ""
         if question.get("is_empty") and (column := self.register_columns.get(question["column"])):
-            is_listed = isinstance(column.widget, Choice | DepartmentName)  # the others need the rows to be read
+            is_listed = isinstance(column.widget, Choice | DepartmentName)  # other options depend on the rows
             options = self.report.get("options", {}).get(column.label) or (column.widget.options() if is_listed else ())
             is_sent = self.request.POST.get("question") == question["key"]
             text = self.request.POST.get("choice") if is_sent else self.report.get("offered", {}).get(column.label)
@@ -248,7 +258,9 @@ class ViewImportView(ListView):
 
     @cached_property
     def editor(self) -> tuple[ImportRow, review.Value] | None:
-        """The value that the query string names, if it can be corrected."""
+        """The `(row, value)` that the query string selects for correction, or None if there is no such
+        editable value.
+        """
         line, label = self.number("line"), self.request.GET.get("column", "")
         row = self.run.found.filter(line=line).first() if line is not None and label in self.labels else None
         value = row and review.values(row, [label], self.register_columns)[0]
@@ -269,11 +281,14 @@ class ViewImportView(ListView):
 
 
 class _ReviewStep(ViewImportView):
-    """A form of the page. It returns to the same place, or shows the page with what was typed."""
+    """The base view for a form posted from the import review page.
+
+    On success it redirects to the same position. Otherwise it shows the page again with the user's input.
+    """
 
     http_method_names = ["post"]
-    permission = ""  # the route's
-    anchor = ""  # where the keyboard goes on
+    permission = ""  # use the route's own permission
+    anchor = ""  # the URL fragment at which keyboard focus resumes
 
     def get_form(self) -> Any:
         raise NotImplementedError
@@ -295,21 +310,21 @@ class _ReviewStep(ViewImportView):
 
 
 class OperateView(_ReviewStep):
-    """表の操作."""
+    """Applies a table operation (表の操作) to the spreadsheet of an import under review."""
 
     def get_form(self) -> Any:
         return self.operation_form(self.request.POST)
 
 
 class TargetsView(_ReviewStep):
-    """取込先の変更."""
+    """Changes which register column each spreadsheet column is imported into (取込先の変更)."""
 
     def get_form(self) -> Any:
         return self.targets_form(self.request.POST)
 
 
 class AnswerView(_ReviewStep):
-    """確認事項への回答."""
+    """Saves the user's answer to a question that an import has raised (確認事項への回答)."""
 
     anchor = "#h-questions"
 
@@ -334,7 +349,7 @@ class AnswerView(_ReviewStep):
 
 
 class CorrectView(_ReviewStep):
-    """値の修正."""
+    """Corrects one value, or fills in empty values, of an import under review (値の修正)."""
 
     anchor = "#h-questions"
 
@@ -353,7 +368,7 @@ class CorrectView(_ReviewStep):
 
 
 class StepBackView(_ReviewStep):
-    """元に戻す, or ask again what was accepted."""
+    """Undoes the last change to an import's options (元に戻す), or with `forget` clears its saved answers."""
 
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         run = self.run

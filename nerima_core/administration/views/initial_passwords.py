@@ -1,4 +1,4 @@
-"""初期パスワードの一括発行: the form, and the list for whoever issued them."""
+"""The page that issues initial passwords in bulk (初期パスワードの一括発行) and lets the issuer download them."""
 
 from typing import Any
 
@@ -24,7 +24,7 @@ _NAMED = 30
 
 
 class FirstPasswordsForm(StepForm):
-    """Why, and for whom."""
+    """Asks for the reason for issuing initial passwords, and whether to reissue those that were never used."""
 
     reason = textarea_field("理由", 2, help_text="変更履歴に記録され、監査にも通知されます。")
     again = forms.BooleanField(
@@ -35,7 +35,7 @@ class FirstPasswordsForm(StepForm):
 
 
 class IssueFirstPasswordsView(ServiceFormView):
-    """With `?list=` the result of the job."""
+    """Starts the job that issues initial passwords. With `?list=`, downloads the resulting list instead."""
 
     template_name = "organization/first_passwords.html"
     form_class = FirstPasswordsForm
@@ -46,7 +46,7 @@ class IssueFirstPasswordsView(ServiceFormView):
     list_page = ("担当と異動", "people_list")
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        """The form, or the list."""
+        """Show the form, or with `?list=` download the issued passwords (410 if the list has expired)."""
         if "list" not in request.GET:
             return super().get(request, *args, **kwargs)
         try:
@@ -55,11 +55,11 @@ class IssueFirstPasswordsView(ServiceFormView):
             return render(request, "409.html", {"message": _EXPIRED}, status=410)
 
     def get_next_url(self, result: Any) -> str:
-        """The job's page."""
+        """Return the URL of the started job's page."""
         return reverse("view_job", args=[result.pk])
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        """Who would get one."""
+        """Add the number and first few names of the users who would get a password, and notes for the issuer."""
         names = list(waiting().exclude(pk=self.user.pk).values_list("name", flat=True))
         return {
             "count": len(names),

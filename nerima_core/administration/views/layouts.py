@@ -1,4 +1,4 @@
-"""様式: the list of the layouts, and the page on which one is edited beside its sheet."""
+"""Views for layouts (様式): the list, the editor with its preview, and adoption."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -24,7 +24,7 @@ from nerima_core.web.forms import ReasonForm
 from nerima_core.web.lists import ListView
 from nerima_core.web.service_views import ActionView, ServiceFormView, ServiceView
 
-# The words, the look and the icon of each state, in the order of the list.
+# The label, style and icon of each state, in the order of the list's filter.
 _STATES = {
     "wrong": ("要修正", "err", "alert"),
     "default": ("初期値", "wait", "info"),
@@ -62,7 +62,7 @@ def _page_of(layout: SheetLayout) -> str:
 
 
 class LayoutListView(ListView):
-    """様式の一覧."""
+    """The list of layouts (様式), with the state of each."""
 
     template_name = "administration/layouts.html"
     title = "様式"
@@ -82,29 +82,28 @@ class LayoutListView(ListView):
     ]
 
     def get_queryset(self) -> list[_Row]:
-        """What must be mended comes first, then the letters; what is out of use comes last."""
+        """Return a row per layout: invalid ones first and ended ones last, with letters first within each rank."""
         wrong = {one.code for one in wrong_versions(SheetLayout.objects.all())}
         rows = [_Row.of(layout, self.today, is_wrong=layout.code in wrong) for layout in listed(self.today)]
         self.counts = {("state", state): sum(row.state == state for row in rows) for state in _STATES}
         return sorted(rows, key=lambda row: (_RANKS.get(row.state, 0), not row.layout.code.startswith("letter-")))
 
     def filter_q(self, rows: list[_Row], words: str) -> list[_Row]:
-        """Every word is in the name, the kind or the number."""
+        """Keep the rows whose layout name, kind or form number contains each of the search words."""
         return [
             row for row in rows if all(one in f"{row.layout} {row.layout.name} {row.kind}" for one in words.split())
         ]
 
     def filter_state(self, rows: list[_Row], state: str) -> list[_Row]:
-        """Those in one state."""
         return [row for row in rows if row.state == state]
 
     def page_context(self, page: Any) -> dict[str, Any]:
-        """How many are still to be adopted."""
+        """Add the number of layouts that have not been adopted yet."""
         return {"defaults": self.counts["state", "default"]}
 
 
 class _OfLayout(ServiceView):
-    """On the layout that the address names: today's version, or that of `?version=`."""
+    """The base view for the layout whose code is in the URL. It uses the version in `?version=`, else today's."""
 
     list_page = ("様式", "layout_list")
     success_url: Any = "layout_list"
@@ -120,7 +119,10 @@ class _OfLayout(ServiceView):
 
 
 class EditLayoutView(_OfLayout, ServiceFormView):
-    """様式の編集. A POST with `preview` saves nothing: it gives the sheet alone to htmx, else the whole page."""
+    """The layout editor (様式の編集).
+
+    A POST with `preview` saves nothing. It returns only the preview to htmx, and otherwise the whole page.
+    """
 
     template_name = "administration/edit_layout.html"
     form_class = LayoutForm
@@ -131,7 +133,7 @@ class EditLayoutView(_OfLayout, ServiceFormView):
     success_message = "様式「{result.name}」を保存しました（この版の期間：{result.period}）。"
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        """Preview, or save."""
+        """Render a preview if the POST contains `preview`; otherwise save the layout."""
         if "preview" not in request.POST:
             return super().post(request, *args, **kwargs)
         if "HX-Request" in request.headers:
@@ -139,11 +141,14 @@ class EditLayoutView(_OfLayout, ServiceFormView):
         return render(request, self.template_name, self.get_context_data())
 
     def get_next_url(self, result: SheetLayout) -> str:
-        """The page of that version; today's needs no number, and so follows what others save meanwhile."""
+        """Return the editor's URL for the saved version.
+
+        The URL of today's version has no version number, so it also shows what other users save later.
+        """
         return _page_of(result) + ("" if result.holds_on(self.today) else f"?version={result.pk}")
 
     def page_context(self, form: LayoutForm) -> dict[str, Any]:
-        """The sheet, the versions and the state."""
+        """Add the preview, the layout's versions and state, and which actions are available."""
         layout, wrong = self.object, wrong_versions(self.versions)
         return _preview(form) | {
             "is_new": layout.code == OWN_LETTER,
@@ -155,7 +160,7 @@ class EditLayoutView(_OfLayout, ServiceFormView):
 
 
 class CreateOwnLetterView(EditLayoutView):
-    """独自の通知書の追加: the same page, on the pattern."""
+    """The layout editor for adding a custom letter (独自の通知書), prefilled from the template for such letters."""
 
     service = services.create_own_letter  # type: ignore[assignment]
     heading = "独自の通知書の追加"
@@ -163,23 +168,23 @@ class CreateOwnLetterView(EditLayoutView):
     success_message = "「{result.name}」を追加しました。使用開始日から、開示等請求の通知書等で選択できます。"
 
     def get_object(self) -> SheetLayout:
-        """The pattern, which has no versions to show."""
+        """Return the template layout for custom letters, and show no versions."""
         self.versions = []
         return own_letter_pattern(self.today)
 
     def get_service_row(self) -> None:
-        """The pattern stays as it is."""
+        """Pass no row to the service, because the template layout itself is not changed."""
 
 
 class AdoptLayoutView(_OfLayout, ActionView):
-    """様式の採用."""
+    """Adopts a layout's default wording (様式の採用)."""
 
     service = services.adopt_layout
     success_message = "様式「{object.name}」を採用しました。"
 
 
 class UndoAdoptionView(_OfLayout, ServiceFormView):
-    """様式の採用の取消し."""
+    """Undoes the adoption of a layout (様式の採用の取消し), given a reason."""
 
     form_class = ReasonForm
     service = services.undo_adoption
@@ -188,14 +193,14 @@ class UndoAdoptionView(_OfLayout, ServiceFormView):
 
 
 class EndOwnLetterView(_OfLayout, ActionView):
-    """独自の通知書の使用の終了."""
+    """Ends the use of a custom letter (独自の通知書)."""
 
     service = services.end_own_letter
     success_message = "「{object.name}」の使用を終了します（{result.period}）。作成済みの通知書は変わりません。"
 
 
 class AdoptAllLayoutsView(ServiceFormView):
-    """様式の一括採用, after a question."""
+    """Adopts all valid default layouts at once (様式の一括採用), after a confirmation page."""
 
     service = services.adopt_all_layouts
     list_page = ("様式", "layout_list")
@@ -209,7 +214,10 @@ class AdoptAllLayoutsView(ServiceFormView):
 
 
 def _preview(form: LayoutForm) -> dict[str, Any]:
-    """The sheet as typed; a wrong part is named, and shown as plain words."""
+    """Return the template context for previewing the layout as currently entered, with its error messages.
+
+    An invalid text is shown with its placeholders as plain text.
+    """
     layout = {**form.typed()}
     layout["title"] = layout["title"] or "（標題）"
     found = layout_validation.faults_of(layout)

@@ -1,4 +1,4 @@
-"""マスタ管理: the page that changes a dated setting from a day on."""
+"""The master data page (マスタ管理) that changes a dated setting from a given date onward."""
 
 from datetime import date
 
@@ -21,7 +21,10 @@ from nerima_core.organization import rules
 
 
 class ChangeMasterView(EditMasterView):
-    """`?row=` names the row to start from, if not the one in force; `?occasion=` says what has happened."""
+    """Changes a dated setting from a given date onward.
+
+    `?row=` selects the row to start from instead of the one in force. `?occasion=` names the event behind the change.
+    """
 
     template_name = "administration/master_change.html"
     service = staticmethod(change_setting)  # type: ignore[assignment]
@@ -41,7 +44,10 @@ class ChangeMasterView(EditMasterView):
 
     @cached_property
     def shown(self) -> DatedRow | None:
-        """The form posts its row, because another may have come into force since it was opened."""
+        """The row that the change starts from, or None if the user has yet to choose one.
+
+        The form posts this row's key, because another row may have come into force since the form was opened.
+        """
         key = parse_pk(self.request.POST.get("row") or self.request.GET.get("row", ""))
         if key is None:
             return present_row(self.master, self.today)

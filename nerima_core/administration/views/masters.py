@@ -1,4 +1,4 @@
-"""マスタ管理: the index, and the pages of every registered master."""
+"""The master data pages (マスタ管理): the index, and the generic pages of every registered master."""
 
 from copy import copy
 from typing import Any
@@ -34,10 +34,9 @@ INDEX = ("マスタ管理", "master_list")
 
 
 class MasterIndexView(PageMixin, generic.View):
-    """All masters, by subject."""
+    """The index of all master tables, grouped by topic."""
 
     def get(self, request: HttpRequest) -> HttpResponse:
-        """The page."""
         context = {
             "groups": display.index_for(self.user),
             "closed_days_group": Group.DISCLOSURES.value,
@@ -47,31 +46,31 @@ class MasterIndexView(PageMixin, generic.View):
 
 
 class MasterMixin(PageMixin):
-    """A page of the master that the URL's `code` names."""
+    """A mixin for pages of the master table whose `code` is in the URL."""
 
     @cached_property
     def master(self) -> Master:
-        """404 for an unknown code."""
+        """The Master whose code is in the URL. Raises Http404 for an unknown code."""
         if self.kwargs["code"] not in all_masters():
             raise Http404
         return all_masters()[self.kwargs["code"]]
 
     @property
     def may_edit(self) -> bool:
-        """The office reads the administrator's masters."""
+        """Whether the user may edit this master. The office can read the administrator's masters but not edit them."""
         return rules.may(self.user, self.master.action)
 
     def get_row(self) -> Any:
-        """The row of the URL's `pk`."""
+        """Return the master row whose `pk` is in the URL, or raise Http404 if the user cannot see it."""
         return get_object_or_404(display.visible_rows(self.master, self.user), pk=self.kwargs["pk"])
 
     def get_breadcrumbs(self) -> list[str]:
-        """The index and the master's list."""
+        """Return the breadcrumb labels and URLs of the master data index and this master's list."""
         return [INDEX[0], reverse(INDEX[1]), self.master.title, self.master.list_url]
 
 
 class MasterRowsView(MasterMixin, ListView):
-    """A master's rows of all periods."""
+    """The list of a master table's rows, including ended and future ones."""
 
     template_name = "administration/master_rows.html"
     caption = "{view.title}の一覧"
@@ -79,12 +78,11 @@ class MasterRowsView(MasterMixin, ListView):
 
     @property
     def title(self) -> str:  # type: ignore[override]
-        """The master's."""
         return self.master.title
 
     @cached_property
     def filters(self) -> list[Filter]:  # type: ignore[override]
-        """The declared ones."""
+        """The search box and the drop-down filters that the master declares."""
         master = self.master
         search = [SearchFilter(label=f"{master.title}を検索", fields=master.search)] if master.search else []
         fields = map(master.model._meta.get_field, master.filters)
@@ -109,10 +107,9 @@ class MasterRowsView(MasterMixin, ListView):
 
 
 class MasterDetailView(MasterMixin, generic.View):
-    """A row and its history."""
+    """The detail page of a master row, with its change history."""
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        """The page."""
         master, row = self.master, self.get_row()
         context = {
             "view": self,
@@ -128,7 +125,7 @@ class MasterDetailView(MasterMixin, generic.View):
 
 
 class EditMasterView(MasterMixin, ServiceFormView):
-    """A row's form. `?next=` says where it leads back to."""
+    """The edit form of a master row. `?next=` gives the URL to return to."""
 
     template_name = "administration/master_form.html"
     service = save_master
@@ -137,7 +134,7 @@ class EditMasterView(MasterMixin, ServiceFormView):
 
     @property
     def title(self) -> str:
-        """With the master's name."""
+        """The page heading, with the master's title filled in."""
         return self.heading.format(self.master.title)
 
     def get_object(self) -> Any:
@@ -151,7 +148,7 @@ class EditMasterView(MasterMixin, ServiceFormView):
         return form_for(self.master)
 
     def form_options(self) -> dict[str, Any]:
-        """A copy, because a model form writes into its instance even what it refuses."""
+        """Give the form a copy of the row, because a ModelForm changes its instance even when the input is invalid."""
         return {"instance": copy(self.object)}
 
     def perform(self, form: Any) -> Any:
@@ -166,7 +163,9 @@ class EditMasterView(MasterMixin, ServiceFormView):
         return self.row
 
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[conflicts.Difference]:
-        """Of the stored fields only: a password that was typed is not shown."""
+        """Return the differences of an edit conflict for model fields only, so that an entered password
+        is not shown.
+        """
         stored = {field.name for field in self.master.model._meta.fields}
         others = {str(field.label) for field in form if field.name not in stored}
         return [one for one in super().compare(form, conflict) if one.label not in others]
@@ -187,16 +186,19 @@ class EditMasterView(MasterMixin, ServiceFormView):
 
 
 class CreateMasterView(EditMasterView):
-    """A new row. `?copy=` names a row to start from, and a field's name the row or choice to offer."""
+    """The form for a new master row.
+
+    `?copy=` names a row to copy from. A query parameter named after a field preselects its related row or choice.
+    """
 
     @property
     def title(self) -> str:
-        """A single row is edited here."""
+        """The page heading, which says "edit" instead of "register" if the master's single row already exists."""
         return f"{self.master.title}の{'登録' if self.object is None else '編集'}"
 
     @property
     def submit_label(self) -> str:  # type: ignore[override]
-        """As the title."""
+        """The submit button's label: "register" (登録) for a new row, "save" (保存) for an existing single row."""
         return "登録" if self.object is None else "保存"
 
     def get_object(self) -> Any:
@@ -220,7 +222,10 @@ class CreateMasterView(EditMasterView):
 
     @cached_property
     def original(self) -> Any:
-        """The row that is copied. Only rows with a period are: the copy follows where the original ends."""
+        """The row that `?copy=` names on a GET, or None.
+
+        Only rows with a validity period can be copied, because the copy begins where the original ends.
+        """
         key = parse_pk(self.request.GET.get("copy", ""))
         if key is None or not self.master.has_period or self.request.method == "POST":
             return None
@@ -238,7 +243,10 @@ class CreateMasterView(EditMasterView):
         return f"{self.master.title}{name}を{self.submit_label}しました。"
 
     def get_next_url(self, result: Any) -> str:
-        """The form that follows gets this one's query: what to offer, and where to return."""
+        """Return the master's `after_create` URL if it has one, else the URL to go back to.
+
+        The query string is passed on to `after_create`'s form, so that it knows what to preselect and where to return.
+        """
         if not self.master.after_create:
             return self.get_back_url()
         url = self.master.after_create(self.row)
@@ -249,7 +257,7 @@ class CreateMasterView(EditMasterView):
 
 
 class EndMasterView(EditMasterView):
-    """The end of a row's validity, checked by the row's own form."""
+    """Sets the end date of a master row, validated by the master's own form."""
 
     heading = "{}の終了"
     submit_label = "終了"
@@ -268,7 +276,7 @@ class EndMasterView(EditMasterView):
         return form_for(self.master, shown=["valid_to"])
 
     def get_next_url(self, result: Any) -> str:
-        """The row's page, where it can be copied for the period that follows."""
+        """Return `?next=` if given, else the row's detail page, where it can be copied for the following period."""
         if "next" in self.request.GET:
             return self.get_back_url()
         return display.row_url("view_master", self.master, self.row)

@@ -1,4 +1,4 @@
-"""The pages of the gate for uploads that leave the office (files.gate)."""
+"""Pages for reviewing hidden content in uploads before they leave the office (see `files.gate`)."""
 
 from django.forms import BaseForm
 from django.http import Http404, HttpResponse
@@ -26,7 +26,7 @@ _TEMPLATE = "administration/file_findings.html"
 
 @require_GET
 def file_findings(request: SignedInRequest, pk: int) -> HttpResponse:
-    """Show what a file holds and does not show, to whoever may read the file."""
+    """Show the hidden content found in a stored file to any user who may read the file."""
     stored = _find(request.user, pk)
     inspection = services.inspect_file(stored) if _is_examined(stored) else None
     form = ClearanceForm()
@@ -84,7 +84,7 @@ class ReviewExposuresView(ServiceFormView):
 
 
 def _lines(review: ExposureReview) -> list[Context]:
-    """Add to each stored line how its file goes out now."""
+    """Return the review's stored exposures, each with a `state` that says how its file is currently released."""
     uploads = StoredFile.objects.in_bulk([line["file"] for line in review.exposures])
     by_content = {(file.stored.digest, file.stored.purpose): file.state for file in flagged(uploads.values())}
     states = {key: by_content.get((stored.digest, stored.purpose), "") for key, stored in uploads.items()}
@@ -99,7 +99,7 @@ def _find(user: User, pk: int) -> StoredFile:
 
 
 def _is_examined(stored: StoredFile) -> bool:
-    """A packet is not, since its uploads are."""
+    """Return whether the file is checked for hidden content itself. A packet is not, because its uploads are."""
     return needs_inspection(stored) and purposes.get(stored.purpose).bound_from(stored) is None
 
 

@@ -1,4 +1,4 @@
-"""一括異動, and the cancellation of moves and reorganisations."""
+"""Views for bulk staff moves (一括異動), and for cancelling staff moves and reorganizations."""
 
 from typing import Any
 
@@ -23,7 +23,7 @@ from nerima_core.web.service_views import ServiceFormView
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def move_staff(request: HttpRequest) -> HttpResponse:
-    """Enter the table, preview it, save it."""
+    """Show the form for bulk staff moves, preview the entered moves, or save them, depending on the posted `step`."""
     user: Any = request.user
     form = MovesForm(*((request.POST, request.FILES) if request.method == "POST" else ()), actor=user)
     step, context = request.POST.get("step", ""), dict[str, Any](form=form)
@@ -48,7 +48,7 @@ def _preview(plan: Plan) -> dict[str, Any]:
 
 
 class CancelChangeView(ServiceFormView):
-    """Both kinds; `kind` is given by the route."""
+    """Cancels a set of staff moves or a reorganization. The URL configuration sets `kind`."""
 
     kind = ChangeKind.MOVES
     form_class = ReasonForm

@@ -1,4 +1,5 @@
-"""Whether a value looks like its kind, for every import: what is certain is normalised, and the rest is asked about.
+"""Plausibility checks for imported values: clear cases are normalized, and the rest become questions for the user.
 
-`kinds` looks at one value, `neighbours` at a row or value among the others, `twins` at a name beside the known ones.
+`kinds` checks one value, `codes` finds codes that a spreadsheet has damaged, `outliers` compares a row or value with
+the others, and `near_duplicates` compares a name with the known ones.
 """

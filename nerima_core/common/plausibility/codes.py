@@ -1,4 +1,4 @@
-"""Finds codes that a spreadsheet has taken for numbers or dates: 004217 as 4217, 7-21 as 7月21日."""
+"""Detects codes that a spreadsheet has converted to numbers or dates: 004217 to 4217, or 7-21 to 7月21日."""
 
 import re
 import unicodedata
@@ -25,7 +25,7 @@ _SHOWN_DIGITS = 6
 
 
 def shape_doubt(code: str) -> str:
-    """Return why the code looks converted by itself, or ""."""
+    """Return a warning if the code looks like a date or number that a spreadsheet converted it to; otherwise ""."""
     if _DATE.fullmatch(code):
         return f"「{code}」：表計算ソフトが、番号を日付に変換した可能性があります。"
     if _FLOAT.fullmatch(code):
@@ -34,7 +34,7 @@ def shape_doubt(code: str) -> str:
 
 
 def is_converted(stored: str, text: str) -> bool:
-    """Return whether `text` is what a spreadsheet makes of `stored`."""
+    """Return whether `text` is the result of a spreadsheet converting the code `stored` to a number or date."""
     stored = unicodedata.normalize("NFKC", stored)
     if _HYPHENATED.fullmatch(stored):
         return bool(_DATE.fullmatch(text) and not _DATE.fullmatch(stored)) or _is_serial_of(stored, text)
@@ -53,7 +53,7 @@ def _is_serial_of(stored: str, text: str) -> bool:
 
 
 class KnownCodes:
-    """Compares a new code with those that a register holds."""
+    """The codes already in a register, used to detect a new code that a spreadsheet has damaged."""
 
     def __init__(self, codes: Iterable[str]) -> None:
         self.codes = set(codes)
@@ -64,11 +64,11 @@ class KnownCodes:
             self._width = min(map(len, numeric))
 
     def twin(self, code: str) -> str:
-        """Return the stored code that differs in its leading zeros alone, or ""."""
+        """Return the known code that equals `code` apart from leading zeros, or ""."""
         return self._by_value.get(code.lstrip("0"), "")
 
     def doubt(self, code: str) -> str:
-        """Return why the code may be damaged, or ""."""
+        """Return a warning if a spreadsheet may have damaged the code, as by dropping leading zeros; otherwise ""."""
         if not code or code in self.codes:
             return ""
         if twin := self.twin(code):

@@ -1,4 +1,4 @@
-"""The kinds of values: what is surely no part of one, and what makes one doubtful."""
+"""Cleans an imported value according to its kind, and warns about one that looks wrong."""
 
 import re
 import unicodedata
@@ -11,7 +11,7 @@ from nerima_core.common.values.counts import QUALIFIER
 
 
 class ValueKind(Flag):
-    """NAME is any other text of one line."""
+    """The kind of an imported value, which selects its plausibility checks. NAME is any other single-line text."""
 
     PERSON = auto()
     ORGANISATION = auto()
@@ -29,15 +29,15 @@ _FIGURES = ValueKind.COUNT | ValueKind.DATE
 _ANY = _NAMES | _FIGURES | ValueKind.CHOICE | ValueKind.ITEMS | ValueKind.TEXT
 _UNUSUAL = re.compile("[※*＊†注\\[¹²³⁴-⁹₀-₉①-⑳⓫-⓾❶-➓\u00ad\u200b-\u200d\u2060\ufeff\u2e80-\u2fd5\u3099\u309a]")
 _VOICED = re.compile(".[\u3099\u309a]")
-_RAISED = r"(?<![mｍ⁰¹²³⁴-⁹])(?<!×10)[※*＊注]?⁽?[⁰¹²³⁴-⁹]+⁾?"  # but for m² and powers of ten
+_RAISED = r"(?<![mｍ⁰¹²³⁴-⁹])(?<!×10)[※*＊注]?⁽?[⁰¹²³⁴-⁹]+⁾?"  # excludes m² and powers of ten
 _RAISED_MARK = re.compile(rf"(?<=\S){_RAISED}")
 _MARK = re.compile(
     rf"(?<=[^\s*＊])[ 　]?(?:{_RAISED}|[（(\[［](?:[※*＊†]|注)\s?\d{{0,2}}[)）\]］]|\[\d\]"
     r"|(?:※+|†|(?<![*＊])[*＊]|(?<![受発外])注(?=\d))\d{0,2}(?=[^\S\n]*(?:[、,，\n※（(]|\Z)))"
 )
-_SMALL = "[₀-₉①-⑳⓫-⓾❶-➓]"  # which a reader of figures would fold into the figure beside them
+_SMALL = "[₀-₉①-⑳⓫-⓾❶-➓]"  # a number parser would merge these into the adjacent digits
 _MARK_OF_FIGURE = re.compile(rf"(?<=\d){_SMALL}+(?=[人名件]?\s*\Z)")
-# The bytes of Japanese in UTF-8, which a text has again once it is written in the CP932 that it was misread as.
+# Matches the UTF-8 bytes of Japanese. UTF-8 text that was misread as CP932 yields them when encoded as CP932 again.
 _MISREAD = re.compile(rb"[\xe3-\xe9][\x80-\xbf]{2}[\xe3-\xe9][\x80-\xbf]{2}(?:(?<=\A.{6})\Z|[\xe3-\xe9][\x80-\xbf]{2})")
 _HALF_KANA = re.compile("[｡-ﾟ]")
 _COMMON, _RARE = 0x829F, 0x989F  # where kana and the kanji of JIS level 2 begin in CP932
@@ -53,15 +53,15 @@ _POSTS = "[会課部局室所校園社座学院係]長|委員|教授|講師|[護
 _FORM = "(?:株式|有限|合同)会社|(?:社団|財団|福祉|活動)法人|[（(][株有福][)）]|[㈱㈲]"
 _UNIT = "[社件名人者課部円]|団体|法人"
 _STAND_IN = "(?:該当)?なし|不明|同[上左右]記?|.*(?:の(?:とおり|通り)|参照)|別紙|(?i:null|nan|none|n/a|true|false)"
-# EUC-JP read as CP932 is half-width kana that nobody can pronounce.
+# EUC-JP misread as CP932 yields unpronounceable sequences of half-width kana.
 _NO_SYLLABLE = (
     "[｡-ﾟ](?:(?<![ｳｶ-ﾄﾊ-ﾎ])ﾞ|(?<![ﾊ-ﾎ])ﾟ|(?<![ｷｼﾁﾆﾋﾐﾘﾃﾌﾞﾟ])[ｬｭｮ]|(?<![ｲｳｸｼﾁﾂﾃﾄﾌﾞ])[ｧ-ｫ]|(?<=[､･]).[､･].[､･]|[\uf8f0-\uf8f3])"
 )
-# A pattern for long texts begins with a character and looks behind afterwards, which is several times as quick.
+# Patterns for long texts match a character first and look behind afterwards, which is several times faster.
 _DOUBTS = (
     (_ANY, _NO_SYLLABLE, _GARBLED),
-    (_NAMES, r"\A(?:[｣ｰ-ﾏ][｡-ﾟ・] ?){3,}\Z|､.､|ｦ(?<!ｶｦ)", _GARBLED),  # or pairs that are common kanji and kana
-    (_PARTIES, r"\A(?:[ｰ-ﾏ][｡-ﾟ・] ?)+[ｰ-ﾚ･・]?\Z", _GARBLED),  # however few, the last perhaps cut in two
+    (_NAMES, r"\A(?:[｣ｰ-ﾏ][｡-ﾟ・] ?){3,}\Z|､.､|ｦ(?<!ｶｦ)", _GARBLED),  # misread EUC-JP bytes of common kanji and kana
+    (_PARTIES, r"\A(?:[ｰ-ﾏ][｡-ﾟ・] ?)+[ｰ-ﾚ･・]?\Z", _GARBLED),  # even a few such pairs; the last may be cut
     (_PARTIES, "[ァ-ヶ][一力口夕卜][ァ-ヶ]|[力口夕卜工]ー|会杜", "形の似た別の文字と思われる部分があります。"),
     (_ANY, r"[\ufffd\ufffc]|[縺繧繝][^ぁ-ん縺繧繝]|[Â-ï][¡-¿]|\?\?|&#x?[0-9A-Fa-f]+;|\(cid:\d+\)", _GARBLED),
     (_ANY, r"[Œƒ‚ˆ‰‹][¡-ÿ]|_x[0-9A-F]{4}_", _GARBLED),
@@ -90,7 +90,7 @@ _DOUBTS = (
         ValueKind.COUNT,
         r"^(?!(?:合?計|延べ?|約|およそ|\s)+\d)[^\W\d]\D*[\d,，]+$",
         _BEFORE_COUNT,
-    ),  # and no unit behind it
+    ),  # words before a number that has no unit
     (
         ValueKind.ORGANISATION,
         r"\A(?!未定|.*(?:[課部局室所校園館係]|センター|委員会))[^（(]*、",
@@ -106,9 +106,9 @@ _DOUBTS = (
 
 
 def normalised(text: str, kind: ValueKind) -> str:
-    """With ideographs for radicals, and without invisible characters and the marks of footnotes.
+    """Return the value without footnote marks and invisible characters, and with CJK radicals replaced by kanji.
 
-    A text keeps a mark that is written on the line, and any value keeps the marks that its own lines explain.
+    Free text (TEXT) loses only superscript marks. Any value keeps its marks if a later line of it explains them.
     """
     if not _UNUSUAL.search(text):
         return text
@@ -119,7 +119,10 @@ def normalised(text: str, kind: ValueKind) -> str:
 
 
 def _is_debris(text: str) -> bool:
-    """Half-width kana among more rare kanji than common characters, as any other encoding looks in CP932."""
+    """Return whether the text looks like another encoding misread as CP932.
+
+    The signs are half-width kana together with more rare kanji than common characters.
+    """
     if not _HALF_KANA.search(text):
         return False
     codes = [int.from_bytes(one.encode("cp932", "ignore")) for one in text]
@@ -133,7 +136,7 @@ def _doubts_of(kind: ValueKind) -> list[tuple[re.Pattern[str], str]]:
 
 @lru_cache(maxsize=4096)  # a column repeats its values
 def doubt(text: str, kind: ValueKind) -> str:
-    """A Japanese sentence that quotes the place and says why it may be wrong; empty for a plausible value."""
+    """Return a Japanese warning that quotes the suspicious part of the value, or "" if it is plausible for its kind."""
     if _MISREAD.search(text.encode("cp932", "ignore")) or _is_debris(text):
         return f"「{' '.join(text[:30].split())}」：{_GARBLED}"
     for pattern, words in _doubts_of(kind):

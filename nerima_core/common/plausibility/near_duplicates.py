@@ -1,4 +1,4 @@
-"""Near twins: names that differ by no more than a slip of typing, of copying or of character recognition."""
+"""Finds near-duplicate names, which differ only by a typing, copying or OCR error."""
 
 import re
 from collections.abc import Callable, Iterator
@@ -7,16 +7,20 @@ from nerima_core.common.text import name_key
 
 # Characters that look alike, and small kana.
 _LOOKALIKES = str.maketrans("力口二夕卜工才一ァィゥェォッャュョヅヂヶガ", "カロニタトエオ-アイウエオツヤユヨズジケケ")
-_IDLE = re.compile(r"[\W_ノ]|及ビ|オヨビ|(?<=.)(?:ニ関スル|ニ係ル)?(?:業務|事務|フアイル)$")  # after _LOOKALIKES
-# What tells sister units and branches apart: 第二課, 東部支所, 都市整備部 and 都市整備課.
+# applied after _LOOKALIKES
+_IDLE = re.compile(r"[\W_ノ]|及ビ|オヨビ|(?<=.)(?:ニ関スル|ニ係ル)?(?:業務|事務|フアイル)$")
+# Characters that distinguish sibling units and branches: 第二課, 東部支所, 都市整備部 and 都市整備課.
 _TELLING = re.compile("[0-9a-z一二三四五六七八九十甲乙丙東西南北上中下前後新旧大小部課局室係所]")
-_IN_LOANWORD = re.compile("(?<=[ァ-ヶ]{2})[ァ-ヶ](?=[ァ-ヶ]{2})")  # where no two names differ on purpose
-_SHORTEST = 5  # among shorter names, one character makes another word: 収納課, 出納課
-_TELLING_PERSONS, _SHORTEST_PERSON = re.compile("[0-9a-z]"), 3  # 大田 for 太田 is a slip
+_IN_LOANWORD = re.compile("(?<=[ァ-ヶ]{2})[ァ-ヶ](?=[ァ-ヶ]{2})")  # names never differ here on purpose
+_SHORTEST = 5  # in shorter names, one character makes a different word: 収納課, 出納課
+_TELLING_PERSONS, _SHORTEST_PERSON = re.compile("[0-9a-z]"), 3  # 大田 for 太田 counts as a typo
 
 
 class Twins:
-    """Names, to be found by their near twins. `bare` takes off what does not identify one, such as a legal form."""
+    """An index of names for finding near-duplicates.
+
+    `bare` strips what does not identify a name, such as a legal form.
+    """
 
     def __init__(self, bare: Callable[[str], str] = name_key, *, of_persons: bool = False) -> None:
         self.bare = bare
@@ -25,7 +29,10 @@ class Twins:
         self._by_slip: dict[str, str] = {}
 
     def add(self, name: str, *, with_slips: bool = True) -> None:
-        """`with_slips`: one character more, less, changed or swapped finds it too."""
+        """Add a name to the index.
+
+        With `with_slips`, it also matches a name with one character added, removed, changed or swapped.
+        """
         key = self.bare(name)
         for shape in _shapes(key):
             self._by_shape.setdefault(shape, name)
@@ -33,10 +40,13 @@ class Twins:
             self._by_slip.setdefault(slip, name)
 
     def near(self, name: str) -> str:
-        """The twin of a name that is not among them itself; empty if it has none."""
+        """Return an indexed name that is a near-duplicate of `name`, or "".
+
+        `name` itself should not be in the index.
+        """
         key = self.bare(name)
         shape, *others = _shapes(key)
-        # A unit's ending may be lost, misread or followed by another: 収納, 収納科, 収納課長.
+        # A unit's suffix may be missing, misread or followed by a title: 収納, 収納科, 収納課長.
         stem = re.sub("[都郡果諜謀科]$|[課部]長$", "", shape)
         found = [self._by_shape.get(one) for one in (shape, f"{stem}課", f"{stem}部", *others) if shape]
         found += map(self._by_slip.get, self._slips(key) if self._by_slip else ())
@@ -49,7 +59,10 @@ class Twins:
 
 
 def _shapes(key: str) -> list[str]:
-    """Its own, then without each kana within a loanword. Figures keep what parts them: 1-11 is not 11-1."""
+    """Return the key with look-alike characters unified, followed by variants that each lack one kana of a loanword.
+
+    Separators between digits are kept, so that 1-11 differs from 11-1.
+    """
     key = re.sub(r"(?<=\d)\W+(?=\d)", "x", key)
     shape = _IDLE.sub("", re.sub("(?<![ァ-ヶ力口夕卜工])一", "1", key).translate(_LOOKALIKES))
     return [shape, *(shape[: one.start()] + shape[one.end() :] for one in _IN_LOANWORD.finditer(shape[:40]))]

@@ -1,6 +1,5 @@
-"""表のファイル: CSV and Excel in and out, as the offices of Japan write and open them.
+"""Reads and writes CSV, Excel and similar table files as Japanese offices use them.
 
-`reader.read_book` takes what was uploaded apart, or says in Japanese why it will not;
-`writer.csv_bytes` and `writer.xlsx_bytes` write what it reads back unchanged. Every cell is a text: what a date or
-a number means is for the register to say that the table belongs to.
+`reader.read_book` parses an upload or rejects it with a Japanese message. `writer.csv_bytes` and `writer.xlsx_bytes`
+write files that it reads back unchanged. Every cell is text: the register being imported interprets dates and numbers.
 """

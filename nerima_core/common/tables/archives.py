@@ -1,4 +1,7 @@
-"""The XML parts of an .xlsx, .docx or .ods, within a budget. What no reader asks for, as a picture, stays packed."""
+"""Reads the XML parts of an .xlsx, .docx or .ods within a resource budget.
+
+Unused parts, such as images, stay packed.
+"""
 
 import codecs
 import io
@@ -27,29 +30,36 @@ _DOCTYPE = b"<!DOCTYPE"
 _STRICT = re.compile(rb"""(xmlns(?::\w+)?=["'])http://purl\.oclc\.org/ooxml/(\w+)/""")
 _TRANSITIONAL = rb"\1http://schemas.openxmlformats.org/\2/2006/"
 _CHUNK = 256 * 1024
-_NODE_BYTES = 64  # of text, which take no more memory than a node
-# No entities, and no declared encoding, in which a "<" could pass uncounted.
+_NODE_BYTES = 64  # this much text takes no more memory than one node
+# Disable entities and ignore the declared encoding, because either could hide a "<" from the node count.
 _PARSER = {"encoding": "utf-8", "resolve_entities": False, "remove_comments": True, "remove_pis": True}
 
 
 def is_locked(content: bytes) -> bool:
-    """Whether it is an Office file with a password: that lies in a container of the old kind, in a named stream."""
+    """Return whether the content is a password-protected Office file: an OLE container with an
+    EncryptedPackage stream.
+    """
     return content.startswith(OLE) and _LOCKED in content
 
 
 def refuse_locked(content: bytes) -> None:
-    """TableError for an Office file with a password, whatever its name says."""
+    """Raise TableError if the content is a password-protected Office file."""
     if is_locked(content):
         raise TableError("パスワードで保護されたExcelファイルです。パスワードを外して保存し直してください。")
 
 
 def has_too_many_parts(content: bytes) -> bool:
-    """Told without opening the archive, which builds an object for each."""
+    """Return whether a ZIP has more than MAX_ENTRIES entries, without opening it, which would build an
+    object for each.
+    """
     return content.count(b"PK\x01\x02") > limits.MAX_ENTRIES
 
 
 class Package:
-    """An open archive. Its methods raise OverBudget, KeyError for a missing part and SyntaxError for bad XML."""
+    """An open Office ZIP archive whose XML parts are read within a budget.
+
+    Its methods raise OverBudget, KeyError for a missing part, and SyntaxError for invalid XML.
+    """
 
     def __init__(self, archive: zipfile.ZipFile, packed: int, budget: Budget, cost: int) -> None:
         self._archive, self._packed, self._budget, self._cost = archive, packed, budget, cost
@@ -57,7 +67,7 @@ class Package:
         self.names = archive.namelist()
 
     def tree(self, part: str) -> Any:
-        """The root of a part that is held whole."""
+        """Parse a whole XML part into memory and return its root element."""
         from lxml import etree
 
         parser = etree.XMLParser(**_PARSER)
@@ -66,13 +76,14 @@ class Package:
         return parser.close()
 
     def text(self, part: str) -> str:
-        """A part that is held whole, and may be no XML."""
+        """Return a whole part as decoded text. It need not be valid XML."""
         return decode_leniently(b"".join(self._whole(part)))
 
     def elements(self, part: str, *tags: str, without: Sequence[re.Pattern[bytes]] = ()) -> Iterator[Any]:
-        """The outermost elements of `tags`, each with its ancestors, and good until the next is asked for.
+        """Stream the outermost elements with the given `tags` from an XML part.
 
-        What matches `without` is dropped before the parser, and costs only its bytes.
+        Each element has its ancestors, and is valid only until the next is requested. Bytes that match `without` are
+        dropped before parsing, and count only toward the unpacked size.
         """
         from lxml import etree
 
@@ -95,7 +106,9 @@ class Package:
                 _drop_through(last)
 
     def related(self, part: str) -> dict[str, tuple[str, str]]:
-        """{id: (last word of the type, part)} of what `part` refers to; "" is the package itself."""
+        """Return the relationships of `part` as `{id: (last segment of the type, target part)}`. ""
+        means the package.
+        """
         folder, name = posixpath.split(part)
         relations = posixpath.join(folder, "_rels", f"{name}.rels")
         return {
@@ -113,7 +126,10 @@ class Package:
         return [piece for piece, _ in pieces]
 
     def _counted(self, part: str, without: Sequence[re.Pattern[bytes]]) -> deque[tuple[bytes, int]]:
-        """(piece, its weight in memory). All is spent before any is parsed, so a refusal comes at once."""
+        """Unpack a part into `(chunk, memory weight)` pairs, charging its XML nodes to the budget.
+
+        Everything is charged before any parsing, so that an oversized file is rejected quickly.
+        """
         pieces: deque[tuple[bytes, int]] = deque()
         tail = b""
         for piece in self.unpack(part):
@@ -131,10 +147,13 @@ class Package:
         return pieces
 
     def unpack(self, part: str) -> Iterator[bytes]:
-        """A part in pieces of UTF-8. zipfile gives no more than the archive declares."""
+        """Yield a part's bytes in chunks, converting UTF-16 to UTF-8, and charge its declared size to the budget.
+
+        zipfile never returns more than the declared size.
+        """
         entry = self._archive.getinfo(part)
         if entry.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
-            raise zipfile.BadZipFile(part)  # the other methods unpack a piece whole, however large it becomes
+            raise zipfile.BadZipFile(part)  # other compression methods expand a chunk without a size limit
         self._budget.spend("unpacked", entry.file_size)
         self._unpacked += entry.file_size
         if self._unpacked > max(limits.RATIO_COUNTS_FROM, self._packed * limits.MAX_RATIO):
@@ -149,7 +168,7 @@ class Package:
 
 
 def ancestor(element: Any, tag: str) -> Any:
-    """The nearest of that tag, or None."""
+    """Return the element's nearest ancestor with this tag, or None."""
     return next(element.iterancestors(tag), None)
 
 
@@ -160,7 +179,7 @@ def _outermost(elements: Iterable[Any], tags: Sequence[str]) -> Iterator[Any]:
 
 
 def _drop_through(element: Any) -> None:
-    """Free it and all that has ended before it."""
+    """Free the memory of the XML element and of every element that ended before it."""
     element.clear(keep_tail=True)
     while (parent := element.getparent()) is not None:
         del parent[: parent.index(element)]
@@ -169,7 +188,11 @@ def _drop_through(element: Any) -> None:
 
 @contextmanager
 def opened(content: bytes, part: str, broken: str, budget: Budget, *, cost: int = 1) -> Iterator[Package]:
-    """TableError `broken` for a damaged archive, or one without `part`. `cost`: of a node to this reader."""
+    """Open `content` as an Office archive and yield its Package.
+
+    Raises TableError with the message `broken` if the archive is damaged or lacks `part`. `cost` is how much each XML
+    node is charged to the budget.
+    """
     if has_too_many_parts(content):
         raise TableError(too_large(f"内部の部品は{limits.MAX_ENTRIES:,}個"))
     try:

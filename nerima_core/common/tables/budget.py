@@ -1,4 +1,4 @@
-"""Bounds the work on an uploaded file by what it holds: a few packed bytes can stand for millions of cells."""
+"""Limits the work spent on an uploaded file by its content, since a few compressed bytes can mean millions of cells."""
 
 from collections.abc import Callable
 from typing import Any, Literal
@@ -11,7 +11,7 @@ TOO_LARGE = "ファイルの中身が大きすぎます。不要なシート、�
 
 
 def too_large(limit: str) -> str:
-    """TOO_LARGE, with the words of the `limit` that the file is over."""
+    """Return the Japanese "file too large" message, including the description of the exceeded `limit`."""
     return TOO_LARGE.replace("。", f"（{limit}まで）。", 1)
 
 
@@ -30,7 +30,10 @@ _REFUSALS: dict[Kind, str] = {
 
 
 class OverBudget(TableError):
-    """The file holds more than its reader may spend. `is_final`: than any budget allows."""
+    """A file exceeds its reading budget.
+
+    `is_final` means that it also exceeds the largest budget, so a retry is futile.
+    """
 
     def __init__(self, message: str, *, is_final: bool = True) -> None:
         super().__init__(message)
@@ -38,7 +41,10 @@ class OverBudget(TableError):
 
 
 class Budget:
-    """What is left for the files of one upload. A reader spends before it does the work; `most` lowers a limit."""
+    """The remaining resource limits for reading the files of one upload.
+
+    A reader calls `spend` before it does the work. Keyword arguments lower individual limits.
+    """
 
     def __init__(self, **most: int) -> None:
         self._most = {
@@ -56,7 +62,7 @@ class Budget:
         self._allowed = dict(self._left)
 
     def spend(self, kind: Kind, amount: int = 1) -> None:
-        """Raises OverBudget."""
+        """Deduct `amount` from the budget for `kind`. Raises OverBudget if that exceeds the limit."""
         self._left[kind] -= amount
         if self._left[kind] < 0:
             allowed = self._allowed[kind]
@@ -65,7 +71,10 @@ class Budget:
 
 
 def metered(content: bytes, spend: Callable[[int], None]) -> bytes:
-    """`content` for a library that has no limits of its own: `spend` hears the length of each slice that it takes."""
+    """Wrap `content` so that `spend` is called with the length of each slice taken from it.
+
+    This limits the work of a library that has no limits of its own.
+    """
 
     class Metered(bytes):
         def __getitem__(self, key: Any) -> Any:

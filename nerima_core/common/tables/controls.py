@@ -1,4 +1,4 @@
-"""Check boxes and option buttons, which float above a spreadsheet's cells, put into the cells as ■ and □."""
+"""Writes a spreadsheet's floating checkboxes and option buttons into the cells beneath them, as ■ and □."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -9,14 +9,18 @@ from nerima_core.common.tables.budget import Budget
 from nerima_core.common.tables.sheets import Merge, NonCellContent, NonCellKind, SheetRow
 
 UNREAD = "（読み取れないフォームの部品）"
-# What a new control is called. People shrink it out of sight instead of deleting it.
+# The default caption of a new control. Users shrink it out of sight instead of deleting it.
 _UNNAMED = re.compile(r"(?:チェック|オプション|check|option)\s*(?:ボックス|ボタン|box|button)?\s*\d+", re.IGNORECASE)
 _SAME_LINE = 8  # pixels
 _STATES = ("TRUE", "FALSE")
 
 
 class Control(NamedTuple):
-    """`x`, `y`: about how many pixels into its cell. `linked`: (row, column) of the cell that repeats its state."""
+    """A checkbox or option button on a worksheet.
+
+    `x` and `y` are its approximate pixel offsets in its cell. `linked` is the (row, column) of a cell that mirrors its
+    state.
+    """
 
     row: int
     column: int
@@ -28,7 +32,7 @@ class Control(NamedTuple):
 
     @property
     def words(self) -> str:
-        """The caption on one line."""
+        """The control's caption on one line, or "" if it is a default caption such as "Check Box 1"."""
         return "" if _UNNAMED.fullmatch(words := " ".join(self.caption.split())) else words
 
 
@@ -39,7 +43,11 @@ def with_controls(
     asides: list[NonCellContent],
     budget: Budget,
 ) -> list[SheetRow]:
-    """A control above a merged range goes into its first cell. One whose words are not known is added to `asides`."""
+    """Return the rows with each checkbox or option button written into its cell as ■ or □ plus its caption.
+
+    A control over a merged range goes into the range's first cell. If controls cannot be matched to the labels in their
+    cell, a note is added to `asides`.
+    """
     if not controls:
         return rows
     by_number = {row.number: row for row in rows}
@@ -84,7 +92,7 @@ def _first_cells(merges: Sequence[Merge], rows: set[int], budget: Budget) -> dic
 
 
 def _lines(controls: list[Control]) -> Iterator[list[Control]]:
-    """As they are read: from the top, and in each line from the left."""
+    """Group the controls into lines in reading order: top to bottom, and left to right within a line."""
     lines: list[list[Control]] = []
     for one in sorted(controls, key=lambda one: (one.row, one.y)):
         if not lines or lines[-1][0].row != one.row or one.y - lines[-1][0].y > _SAME_LINE:

@@ -1,4 +1,4 @@
-"""CP932 の文字: what the Windows code page can hold, what stands in for the rest, and 外字."""
+"""Handles CP932 (Windows Japanese): encodable characters, substitutes for others, and user-defined ones (外字)."""
 
 import re
 import unicodedata
@@ -7,76 +7,83 @@ from collections.abc import Iterable, Iterator
 from nerima_core.common.text import strip_invisible
 
 GETA = "〓"
-# One character of Windows, another of JIS and the Mac, one byte pair: written as the one that CP932 reads back.
+# Windows and JIS or the Mac map the same byte pair to different characters. Write the one that CP932 decodes it to.
 _TWINS = str.maketrans("〜−‖—¢£¬¥‾¦", "～－∥―￠￡￢￥￣￤")
 _TWINNED = re.compile(".[\u3099\u309a]|[〜−‖—¢£¬¥‾¦]", re.DOTALL)
-# Python's table lets single bytes pass that no Windows text holds.
+# Python's codec accepts these single-byte characters, which no Windows text contains.
 _NO_CHARACTERS = re.compile("[\x80\uf8f0-\uf8f3]")
 _VOICED = re.compile(".[\u3099\u309a]", re.DOTALL)
-# A character with the selector of its glyph is one thing for a reader.
+# A character and its variation selector are treated as one unit.
 _UNITS = re.compile(".[\ufe00-\ufe0f\U000e0100-\U000e01ef]?", re.DOTALL)
 PRIVATE_USE = re.compile("[\ue000-\uf8ff\U000f0000-\U000ffffd\U00100000-\U0010fffd]")
-# More of them say nothing new to the person who reads.
+# Further warnings would tell the user nothing new.
 _WARNINGS_SHOWN = 50
 
 
 def code_points(text: str) -> str:
-    """`U+9F50`, for a pair `U+8FBB U+E0100`."""
+    """Return the text's code points separated by spaces, such as `U+9F50` or `U+8FBB U+E0100`."""
     return " ".join(f"U+{ord(character):04X}" for character in text)
 
 
 def in_cp932(text: str) -> bool:
-    """Whether CP932 holds every character and reads it back as it was."""
+    """Return whether the text survives encoding to CP932 and decoding again unchanged."""
     try:
-        # Python writes 〜 and its like as the bytes of their twins.
+        # Python encodes 〜 and similar characters as their Windows equivalents, so encoding alone is not a sufficient
+        # test.
         return text.encode("cp932").decode("cp932") == text and not _NO_CHARACTERS.search(text)
     except UnicodeEncodeError:
         return False
 
 
 def twinned(text: str) -> str:
-    """The text with the characters of Windows where those of JIS or the Mac stand (〜 → ～, − → －, か゛ → が)."""
+    """Replace JIS and Mac characters with their Windows equivalents (〜 → ～, − → －, か゛ → が)."""
     return _VOICED.sub(lambda pair: unicodedata.normalize("NFC", pair[0]), text).translate(_TWINS)
 
 
 def twins(text: str) -> Iterator[tuple[str, str]]:
-    """Each character that `twinned` writes otherwise, and how."""
+    """Yield `(character, Windows equivalent)` for each character of the text that `twinned` replaces."""
     for found in _TWINNED.findall(text):
         if (form := twinned(found)) != found:
             yield found, form
 
 
 def units(text: str) -> Iterator[tuple[str, str]]:
-    """Each character of a twinned text and what CP932 holds for it: itself, its form without the selector, or 〓."""
+    """Yield each character with its CP932 form: itself, itself without its variation selector, or 〓.
+
+    The text should already have passed through `twinned`.
+    """
     for unit in _UNITS.findall(text):
         yield unit, next((form for form in (unit, unit[0]) if in_cp932(form)), GETA)
 
 
 def cp932_form(text: str) -> str:
-    """What `text` has become after a way out and in as CP932; a second way changes nothing more."""
+    """Return the text as it would be after a CP932 export and re-import. The function is idempotent."""
     if in_cp932(text):
         return text
     return "".join(form for _, form in units(twinned(text)))
 
 
 def lost_in_cp932(texts: Iterable[str]) -> list[str]:
-    """Each character of the texts that becomes 〓 in a CP932 file, once, in their order."""
+    """Return the distinct characters of the texts that would become 〓 in a CP932 file, in order of appearance."""
     forms = (pair for text in texts if not in_cp932(text) for pair in units(twinned(text)))
     return list(dict.fromkeys(unit for unit, form in forms if form == GETA != unit))
 
 
 def same_text(stored: str, cell: str, encoding: str) -> bool:
-    """Whether a cell says what is stored, as far as a file in `encoding` can say it.
+    """Return whether an imported cell equals the stored text, as far as a file in `encoding` can represent it.
 
-    So an export that shows 〓 for 𠮷 or ～ for 〜 does not overwrite them when it comes back, and a spreadsheet's
-    line breaks and invisible characters are no change.
+    This keeps a re-imported export from overwriting 𠮷 with 〓, or 〜 with ～. Differences in line break style and
+    invisible characters are ignored too.
     """
     before, after = strip_invisible(stored), strip_invisible(cell)
     return before == after or (encoding == "cp932" and cp932_form(before) == after)
 
 
 def odd_characters(columns: list[str], rows: Iterable[tuple[object, list[str]]]) -> list[str]:
-    """外字: kept, but only the system that they come from knows what they are."""
+    """Return warnings about user-defined characters (外字) in the rows.
+
+    They are imported as they are, but only their source system knows what they mean.
+    """
     found = [
         f"{number}行目「{column}」に外字（{code_points(character)}）があります。そのまま取り込みます。"
         for number, cells in rows

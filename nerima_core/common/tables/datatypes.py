@@ -1,17 +1,19 @@
-"""表の形: what is read, what is written, and the refusal."""
+"""Basic types for reading and writing table files: the error class and the result of an export."""
 
 from dataclasses import dataclass, field
 
-CONDITIONS_SHEET = "出力条件"  # follows the rows of an exported list, and is no table to import
+CONDITIONS_SHEET = "出力条件"  # an export's extra sheet that lists its filters; it is not imported
 
 
 class TableError(ValueError):
-    """A file that cannot be read, or a table that cannot be written, as a table; the message is for the person."""
+    """A file cannot be read as a table, or a table cannot be written. The message is for the user."""
 
 
 @dataclass(frozen=True, slots=True)
 class Replacement:
-    """置き換えた文字: its place as a spreadsheet shows it, what it was ("U+9F50"), and what stands there now."""
+    """A character replaced in an export: its spreadsheet row and column, its code point ("U+9F50") and
+    its substitute.
+    """
 
     row: int
     column: str
@@ -22,9 +24,10 @@ class Replacement:
 
 @dataclass(frozen=True)
 class Written:
-    """書き出した表: the file, and what had to be replaced in it.
+    """An exported file's content, with the characters that had to be replaced in it.
 
-    `replaced` is lost; of `twins` the other form is written, which an import takes for the same character.
+    Those in `replaced` are lost. Those in `twins` were written in an equivalent form, which an import treats as the
+    same character.
     """
 
     content: bytes
@@ -33,12 +36,12 @@ class Written:
 
     @property
     def told(self) -> list[Replacement]:
-        """Every character that stands otherwise in the file, what is lost first."""
+        """All characters that were replaced in the exported file, with the lost ones first."""
         return [*self.replaced, *self.twins]
 
 
 def column_letter(position: int) -> str:
-    """The letters above a spreadsheet's column; the first is position 0: A, …, Z, AA."""
+    """Return the spreadsheet column letters for a zero-based position: A, …, Z, AA."""
     letters = ""
     position += 1
     while position:

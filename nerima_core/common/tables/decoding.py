@@ -1,4 +1,4 @@
-"""Turns the bytes of an uploaded file into text (文字コード), or says why they are none."""
+"""Detects the character encoding (文字コード) of an uploaded file and decodes it, or explains why it cannot."""
 
 import io
 from dataclasses import dataclass
@@ -21,16 +21,16 @@ LABELS = {
     "ods": "LibreOffice Calc（.ods）",
     "docx": "Word（.docx）",
 }
-# The keys of LABELS, by the codecs that are accepted without a byte order mark and with one.
+# Codec name → key of LABELS, for files without a byte order mark. `_MARKED` is for files with one.
 _UNMARKED = {"utf-8": "utf-8", "cp932": "cp932", "euc_jp": "euc-jp"}
-# The kinds of EUC-JP have different letters at the vendors' codes (①, ㈱, 髙), so a file that has one is refused.
-# Its bytes may also be valid CP932, so the codec that reads them is tried before that.
+# EUC-JP variants assign different characters to the vendor codes (①, ㈱, 髙), so a file that uses one is rejected. Its
+# bytes may also be valid CP932, so this codec is tried before CP932.
 _EXTENDED_EUC = "euc_jis_2004"
 _CODECS = ["utf-8", "euc_jp", _EXTENDED_EUC, "cp932"]
 _MARKED = {"utf-8": "utf-8-sig", "utf-16le": "utf-16", "utf-16be": "utf-16"}
 TEXT_ENCODINGS = frozenset({*_UNMARKED.values(), *_MARKED.values()})
 _SAVE_AGAIN = "Excelで「CSV UTF-8（コンマ区切り）」または「Excelブック（.xlsx）」として保存し直してください。"
-# What a file of another kind begins with, and what to call it.
+# The leading bytes of files that are not tables, with the name to use in the error message.
 _SIGNATURES = {
     b"MZ": "プログラム（.exe）",
     b"%PDF-": "PDF",
@@ -53,7 +53,7 @@ class Decoded:
 
 
 def decode(content: bytes) -> Decoded:
-    """Read UTF-8, CP932, EUC-JP, or UTF-16 with a byte order mark. Raises TableError for anything else."""
+    """Decode UTF-8, CP932, EUC-JP, or UTF-16 with a byte order mark. Raises TableError for anything else."""
     _refuse_other_kinds(content)
     result = _convert(content)
     text = result.unicode_markup or ""
@@ -65,7 +65,7 @@ def decode(content: bytes) -> Decoded:
             "文字コードがEUC-JPで、読み取れない文字（①、㈱、髙などの機種依存文字）があります。"
             f"UTF-8で出力し直すか、{_SAVE_AGAIN}"
         )
-    # The library takes an empty text for a failure.
+    # UnicodeDammit reports an empty text as a failure.
     if encoding is None or (text and result.contains_replacement_characters):
         raise TableError(f"文字コードを判別できないか、読み取れない文字があります。{_SAVE_AGAIN}")
     _refuse_controls(text)
@@ -73,7 +73,7 @@ def decode(content: bytes) -> Decoded:
 
 
 def decode_leniently(content: bytes) -> str:
-    """Read a part of a workbook, which another language's Excel may have written in any encoding."""
+    """Decode a workbook part in any encoding without raising an error, since a foreign Excel may have written it."""
     return _convert(content).unicode_markup or ""
 
 
@@ -85,7 +85,8 @@ def _convert(content: bytes) -> UnicodeDammit:
 
 def _refuse_other_kinds(content: bytes) -> None:
     for signature, kind in _SIGNATURES.items():
-        may_begin_heading = signature.isascii() and signature != b"%PDF-"  # as "MZ" and "Rar!" may
+        # a column heading could start with "MZ" or "Rar!"
+        may_begin_heading = signature.isascii() and signature != b"%PDF-"
         if content.startswith(signature) and (b"\0" in content or not may_begin_heading):
             raise TableError(f"これは表のファイルではありません。中身は{kind}です。")
 

@@ -1,7 +1,7 @@
-"""Reads an .xlsx: every sheet, each cell as it is shown.
+"""Reads every sheet of an .xlsx, with each cell as Excel displays it.
 
-Not with openpyxl's reader, which pads rows and sheets to their last formatted cell and builds every style, name and
-chart first: its work follows what a file claims, and no budget can stop it.
+openpyxl's reader is not used. It pads rows and sheets to their last formatted cell, and builds every style, name and
+chart first, so its work depends on what a file claims and no budget can stop it.
 """
 
 import re
@@ -36,28 +36,30 @@ _FORMULAS = "数式のセルがあります。計算された値を、値がな�
 _UNREADABLE = (
     SyntaxError, ValueError, LookupError, TypeError, AttributeError, ArithmeticError, TokenizerError, TranslatorError,
 )  # fmt: skip
-# A character that XML cannot hold, as Excel writes it in a text (ECMA-376, ST_Xstring).
+# Excel's escape for a character that XML cannot contain (ECMA-376, ST_Xstring).
 _ESCAPED = re.compile("_x(00(?:0[1-9A-F]|1[0-9A-F]|5F)|FFF[EF])_")
 _VALUE, _FORMULA, _INLINE, _TEXT, _RUN, _FONT = (f"{MAIN}{tag}" for tag in ("v", "f", "is", "t", "r", "rPr"))
-# Cells and rows that are only formatted, of which a sheet may have millions. Each needs a successor that names its
-# own place: one that does not is counted on from the one before.
+# Empty cells and rows that only have formatting, of which a sheet may have millions. One is dropped only if its
+# successor states its own position, because otherwise that position is counted from its predecessor.
 _BLANKS = (
     re.compile(rb'<c r="[^<>]*+(?:(?<=/)>|></c>)(?=<c r=")'),
     re.compile(rb'<row r="[^<>]*+(?:(?<=/)>|>(?:<c [^<>]*+(?:(?<=/)>|></c>))?</row>)(?=<row r=")'),
 )
-_FORMULA_COST = 10  # nodes, for each character that is moved to another cell
+_FORMULA_COST = 10  # nodes charged per character of a shared formula that is translated to another cell
 
 
 class _Rich(NamedTuple):
-    """A text of several runs, and what is left of it in a plain cell and in one that is struck through."""
+    """A cell's rich text. `left` is the text without struck-through runs, for a normal and for a
+    struck-through cell.
+    """
 
     text: str
     left: tuple[str, ...]
-    unread: str = ""  # as `superscripts.rendered`
+    unread: str = ""  # unexplained superscript or subscript text, from `superscripts.rendered`
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
-    """TableError when it is no .xlsx, or too large."""
+    """Read an .xlsx file into a Book. Raises TableError if it is not a valid .xlsx or is too large."""
     budget = budget or Budget()
     try:
         with archives.opened(content, WORKBOOK, archives.NO_WORKBOOK, budget) as package:
@@ -74,10 +76,10 @@ class _Reader:
         self.epoch = MAC_EPOCH if self.workbook.counts_from_1904 else WINDOWS_EPOCH
         self.styles = excel_styles.read(self._elements("styles", *excel_styles.TAGS))
         self.strings = [self._string(one) for one in self._elements("sharedStrings", f"{MAIN}si")]
-        self.shared: dict[str, tuple[str, str]] = {}  # formulas, each with the cell that spells it out
+        self.shared: dict[str, tuple[str, str]] = {}  # shared formulas, each with the cell that defines it
         self.has_formulas = False
         self.asides: list[NonCellContent] = []
-        self.place = 0, 0  # of the cell that is being read
+        self.place = 0, 0  # (row, column) of the cell being read
 
     def _elements(self, kind: str, *tags: str) -> Iterator[Any]:
         part = self.workbook.parts.get(kind, f"xl/{kind}.xml")
@@ -150,13 +152,16 @@ class _Reader:
         self.asides.append(NonCellContent(kind, text, *self.place))
 
     def _note_hidden(self, cell: Any) -> None:
-        """A value that its format does not show. A nought is hidden only to keep the sheet clean."""
+        """Record a cell value that its number format hides.
+
+        A zero is ignored, because it is hidden only for tidiness.
+        """
         value = self._value(cell, excel_styles.Style())
         if value not in ("", "0"):
             self._note(NonCellKind.HIDDEN, value if isinstance(value, str) else value.text)
 
     def _value(self, cell: Any, style: excel_styles.Style) -> str | _Rich:
-        """The formula, as a text, where no value was kept with it."""
+        """Return the cell's displayed text, or its formula if the file has no computed value for it."""
         kind, parts = cell.get("t", "n"), {part.tag: part for part in cell}
         typed = parts[_VALUE].text if _VALUE in parts else None
         if _FORMULA in parts:
@@ -203,7 +208,10 @@ class _Reader:
         return text if is_wanted else ""
 
     def _string(self, element: Any) -> str | _Rich:
-        """Without its furigana. A run that has no font of its own has the cell's."""
+        """Return the text of a string element without its furigana (reading aids); a `_Rich` if it has formatted runs.
+
+        A run with no font of its own uses the cell's.
+        """
         runs: list[tuple[str, bool | None]] = []
         levels, unread = {}, ""
         for part in element:
@@ -231,7 +239,7 @@ class _Reader:
 def _styled(value: str | _Rich, style: excel_styles.Style) -> str | _Rich:
     if isinstance(value, str):
         return number_formats.shown_text(symbols.shown(value, style.symbol_font), style.number_format)
-    # The cell's font is that of the first run; the others have their own.
+    # The cell's font applies only to the first run; the other runs have their own.
     text, *left = (
         number_formats.shown_text(symbols.shown(one[:1], style.symbol_font) + one[1:], style.number_format)
         for one in (value.text, *value.left)

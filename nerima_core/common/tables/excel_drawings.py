@@ -1,4 +1,4 @@
-"""What floats above a sheet of an .xlsx: form controls, text boxes, shapes and notes."""
+"""Reads the floating objects on an .xlsx worksheet: form controls, text boxes, shapes and notes."""
 
 import html
 import re
@@ -17,17 +17,20 @@ _A = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
 _ANCHORS = tuple(f"{_XDR}{kind}Anchor" for kind in ("twoCell", "oneCell", "absolute"))
 _BOXES, _UNREAD = ("Checkbox", "Radio"), ("Drop", "List", "Edit", "Pict")  # Pict: also ActiveX
 _PIXELS = {"pt": 4 / 3, "px": 1, "in": 96, "cm": 37.8, "mm": 3.78}
-_HEIGHT, _WIDTH, _EDGE = 20, 64, 10  # pixels: of a usual box, of a usual column, and what a box may jut out
+_HEIGHT, _WIDTH, _EDGE = 20, 64, 10  # pixels: default control height, default column width, allowed overhang
 
 
 def read(
     package: archives.Package, sheet: str, widths: Mapping[int, float]
 ) -> tuple[list[Control], list[NonCellContent]]:
-    """Of the sheet in that part; `widths` are those of its columns in pixels."""
+    """Return the form controls and other floating content of the worksheet in the part `sheet`.
+
+    `widths` are its column widths in pixels.
+    """
     controls: list[Control] = []
     asides: list[NonCellContent] = []
     parts = [(kind, part) for kind, part in package.related(sheet).values() if part in package.names]
-    for kind, part in sorted(parts, reverse=True):  # the controls first, which a drawing repeats
+    for kind, part in sorted(parts, reverse=True):  # VML controls first, because the drawing part duplicates them
         if kind == "vmlDrawing":
             found = list(_controls(package.text(part), widths))
             controls += [one for one in found if isinstance(one, Control)]
@@ -44,7 +47,10 @@ def read(
 
 
 def _controls(vml: str, widths: Mapping[int, float]) -> Iterator[Control | NonCellContent]:
-    """By patterns, because Excel's VML is not well-formed XML."""
+    """Yield the form controls in a VML drawing.
+
+    It uses regular expressions, because Excel's VML is not well-formed XML.
+    """
     for shape in re.split(r"<(?:\w+:)?shape\s", vml)[1:]:
         kind, anchor = re.search(r"ObjectType=.(\w+)", shape), re.findall(r"\d{1,7}", _inner(shape, "Anchor"))
         if not kind or len(anchor) != 8 or re.search(r"visibility:\s*hidden", shape.partition(">")[0]):
@@ -52,7 +58,7 @@ def _controls(vml: str, widths: Mapping[int, float]) -> Iterator[Control | NonCe
         left, x, top, y, right, _, bottom, below = map(int, anchor)
         if right > left and x > widths.get(left, _WIDTH) - _EDGE:
             left, x = left + 1, 0
-        # People let a box jut into the rows around its own, which is the one that holds its middle.
+        # A checkbox often overlaps the adjacent rows, so assign it to the row that contains its center.
         size = re.search(r"[;'\"\s]height:\s*(\d+(?:\.\d+)?)(pt|px|in|cm|mm)", shape)
         height = float(size[1]) * _PIXELS[size[2]] if size else _HEIGHT
         row = top + (below > height / 2) if bottom == top + 1 else (top + bottom - (bottom > top and not y)) // 2

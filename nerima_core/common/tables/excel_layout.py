@@ -18,7 +18,7 @@ _ID = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
 
 
 class Worksheet(NamedTuple):
-    """`part` holds its cells."""
+    """A worksheet of an .xlsx. `part` is the path of the archive part that contains its cells."""
 
     name: str
     part: str
@@ -26,7 +26,10 @@ class Worksheet(NamedTuple):
 
 
 class Workbook:
-    """What xl/workbook.xml says; `parts` are by their type. TableError for too many sheets, before any is read."""
+    """The worksheets and settings listed in xl/workbook.xml. `parts` maps a relationship type to its archive part.
+
+    Raises TableError if there are too many sheets, before any of them is read.
+    """
 
     def __init__(self, package: archives.Package) -> None:
         related = package.related(WORKBOOK)
@@ -47,7 +50,7 @@ class Workbook:
 
 @dataclass
 class SheetLayout:
-    """Of one sheet; `last_row` is the number of the row that was noted last."""
+    """A worksheet's merged ranges, hidden rows and column widths. `last_row` is the number of the last row recorded."""
 
     merges: list[Merge] = field(default_factory=list)
     hidden_rows: set[int] = field(default_factory=set)
@@ -55,7 +58,7 @@ class SheetLayout:
     widths: dict[int, float] = field(default_factory=dict)  # in pixels; 0 for a hidden column
 
     def note(self, element: Any, budget: Budget) -> None:
-        """A ROW, a MERGE or a COLUMN, in the order of the file."""
+        """Record the layout information of a ROW, MERGE or COLUMN element. Call this in file order."""
         if element.tag == ROW:
             self.last_row = int(float(element.get("r", self.last_row + 1)))
             if element.get("hidden") in ON or element.get("ht") == "0":

@@ -1,4 +1,4 @@
-"""What the styles of an .xlsx say about a cell's text: its number format, its font, whether it is struck through."""
+"""Reads the cell styles of an .xlsx that affect the text shown: number format, symbol font and strikethrough."""
 
 from collections.abc import Iterable
 from typing import Any, NamedTuple
@@ -11,7 +11,10 @@ TAGS = (f"{MAIN}numFmt", f"{MAIN}font", f"{MAIN}xf")
 
 
 class Style(NamedTuple):
-    """`symbol_font`: its name, where the font is one. `is_box`: TRUE and FALSE are drawn as a check box."""
+    """The parts of an Excel cell style that affect the text shown.
+
+    `symbol_font` is the font's name if it is a symbol font. `is_box` means that TRUE and FALSE are drawn as a checkbox.
+    """
 
     number_format: str = "General"
     is_struck: bool = False
@@ -21,7 +24,7 @@ class Style(NamedTuple):
 
 
 def read(elements: Iterable[Any]) -> list[Style]:
-    """By a cell's `s`, from the TAGS of styles.xml."""
+    """Build the cell styles from the TAGS elements of styles.xml, as a list indexed by a cell's `s` attribute."""
     formats, fonts, used = dict(number_formats.BUILT_IN), [], []
     for one in elements:
         among = one.getparent().tag.removeprefix(MAIN)
@@ -40,16 +43,16 @@ def read(elements: Iterable[Any]) -> list[Style]:
 
 
 def symbol_font(font: Any) -> str:
-    """Of a `font`, or the `rPr` of a run; empty for one of letters."""
+    """Return the font name in a `font` or `rPr` element if it is a symbol font; otherwise ""."""
     names = (one.get("val", "") for one in font.iterchildren(f"{MAIN}name", f"{MAIN}rFont"))
     return next(filter(symbols.is_symbol_font, names), "")
 
 
 def level(font: Any) -> str:
-    """Of the `rPr` of a run: whether it is raised or lowered, as `raised` names it."""
+    """Return the vertical alignment in a run's `rPr` element, such as "superscript" or "subscript", or ""."""
     return next((str(one.get("val", "")) for one in font.iterchildren(f"{MAIN}vertAlign")), "")
 
 
 def is_struck(font: Any) -> bool:
-    """Of a `font`, or the `rPr` of a run."""
+    """Return whether a `font` or `rPr` element specifies strikethrough."""
     return any(strike.get("val", "1") in ON for strike in font.iterchildren(f"{MAIN}strike"))

@@ -1,8 +1,8 @@
-"""数式の無害化: no text of a register becomes a formula when a spreadsheet opens the file.
+"""Escapes exported text so that a spreadsheet does not run it as a formula.
 
-A text that begins like a formula gets one apostrophe in front, the spreadsheet's own sign for a text; reading takes
-it off again. A text that already stands behind apostrophes gets one more, so nothing is lost on the way
-(OWASP: CSV Injection, whose list of beginnings includes the full-width ones of Japanese Excel).
+A text that begins like a formula is prefixed with an apostrophe, which marks it as text, and reading removes the
+prefix. If such a text already has leading apostrophes it gets one more, so a round trip loses nothing. The trigger
+characters, including the full-width ones of Japanese Excel, come from OWASP's "CSV Injection".
 """
 
 import re
@@ -13,15 +13,17 @@ _GUARDED = re.compile(f"'+[{_BEGINS_A_FORMULA}]")
 
 
 def guard(text: str) -> str:
-    """`=1+1` → `'=1+1`, `'=1+1` → `''=1+1`; every other text as it is."""
+    """Prefix an apostrophe to a text that a spreadsheet would run as a formula: `=1+1` → `'=1+1`,
+    `'=1+1` → `''=1+1`.
+    """
     return f"'{text}" if _TO_GUARD.match(text) else text
 
 
 def guard_typed(text: str) -> str:
-    """For a cell whose type already says that it is a text: only what `unguard` would change gets its apostrophe."""
+    """Escape a text for a cell whose type is already "string": add an apostrophe only if `unguard` would remove one."""
     return f"'{text}" if _GUARDED.match(text) else text
 
 
 def unguard(text: str) -> str:
-    """The text that was guarded: `'=1+1` → `=1+1`; every other text as it is."""
+    """Remove the apostrophe that escapes a formula-like text: `'=1+1` → `=1+1`. Any other text is unchanged."""
     return text[1:] if _GUARDED.match(text) else text

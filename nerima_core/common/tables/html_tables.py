@@ -1,4 +1,4 @@
-"""Reads the HTML, or the XML of Excel 2003, that business systems export under the name .xls."""
+"""Reads the HTML or Excel 2003 XML files that business systems export with the extension .xls."""
 
 import re
 from dataclasses import dataclass, field
@@ -19,7 +19,7 @@ _UNSEEN = ("title", "style", "script", "xml", "rt", "rp", "phonetictext", "docum
 _EMPTY = ("br", "col", "hr", "img", "input", "link", "meta", "wbr", "column")
 _LEVELS = {"sup": superscripts.UP, "sub": superscripts.DOWN}
 _BLANKS = re.compile(r"[ \t\r\n\xa0]+")
-_NODE_COST, _DEEPEST = 10, 256  # a tag against one of Excel; open tags that are remembered
+_NODE_COST, _DEEPEST = 10, 256  # budget nodes charged per tag; maximum open tags tracked
 
 
 @dataclass(eq=False)
@@ -30,12 +30,13 @@ class _Table:
     rows: list[SheetRow] = field(default_factory=list)
     merges: list[Merge] = field(default_factory=list)
     taken: dict[int, int] = field(default_factory=dict)  # column → the last row of the cell that covers it
-    runs: list[tuple[str, bool, str]] | None = None  # of the open cell: (text, whether struck through, level)
+    # of the open cell: (text, is struck through, superscript or subscript)
+    runs: list[tuple[str, bool, str]] | None = None
     at: int = 0
 
 
 def read(name: str, text: str, budget: Budget | None = None) -> Book:
-    """Each table is a sheet. TableError where there is none."""
+    """Read HTML or Excel 2003 XML into a Book with a sheet per non-empty table. Raises TableError if there is none."""
     builder = SheetBuilder(budget)
     builder.budget.spend("nodes", text.count("<") * _NODE_COST)
     parser = _Parser(builder.budget)
@@ -64,9 +65,9 @@ class _Parser(HTMLParser):
         self.budget = budget
         self.tables: list[_Table] = []
         self.open: list[_Table] = []
-        self.marks: list[tuple[str, str]] = []  # the open tags within a cell, each with what it does to its text
+        self.marks: list[tuple[str, str]] = []  # the open tags within a cell, each with its effect on the text
         self.loose: list[str] = []
-        self.sheet: dict[str, str] | None = None  # of the XML
+        self.sheet: dict[str, str] | None = None  # the attributes of the current Excel 2003 XML worksheet
 
     def outside(self, row: int = 0) -> list[NonCellContent]:
         lines, self.loose = "".join(self.loose).split("\n"), []

@@ -1,7 +1,7 @@
-"""A cell as its number format shows it (ECMA-376, 18.8.31), for .xlsx and .xls; an .ods stores what it shows.
+"""Formats an .xlsx or .xls cell by its number format (ECMA-376, 18.8.31). An .ods already stores the displayed text.
 
-A whole day is always 2022-03-31, with the words that its format sets around it: one spelling says the same as any.
-The package ssf is not used, because it has had no release since 2020.
+A full date is always written like 2022-03-31, with any words that the format puts around it, because all spellings mean
+the same. The ssf package is not used, because it has had no release since 2020.
 """
 
 import calendar
@@ -18,7 +18,7 @@ from openpyxl.utils.datetime import from_excel
 from nerima_core.common.tables.values import LONGEST_FORMAT, moment_text, number_text
 from nerima_core.common.wareki.eras import FIRST_DAY, era_of
 
-# Those of Japanese Excel, which no file spells out (18.8.30).
+# The built-in formats of Japanese Excel, which files refer to only by number (18.8.30).
 BUILT_IN = (
     BUILTIN_FORMATS
     | dict.fromkeys((*range(27, 32), 35, 36, 50, 51, 53, 54, 56, 57, 58), "yyyy/m/d")
@@ -51,11 +51,14 @@ _SCALED = re.compile(r"(\D*)(\d[\d,]*(?:\.\d+)?)\s*(千|百?万|億)(?!.?(?:以|
 
 
 class _Section(NamedTuple):
-    """`parts`: (code, literal text), of which one is empty."""
+    """One section of an Excel number format.
+
+    Each of `parts` is `(format code, literal text)`, with one of them empty.
+    """
 
     parts: list[tuple[str, str]]
     condition: tuple[str, float] | None
-    codes: str  # the first letter of each
+    codes: str  # the first character of each part's code
 
 
 @lru_cache(maxsize=256)
@@ -70,7 +73,7 @@ def _sections(code: str) -> list[_Section]:
             parts, condition = [], None
         elif name:
             parts.append(({"general": "G", "g/標準": "G", "e+": "E", "e-": "E"}.get(name, name), ""))
-        elif re.fullmatch("[A-SU-Ya-z]", match["plain"] or ""):  # a letter that is meant as such is quoted
+        elif re.fullmatch("[A-SU-Ya-z]", match["plain"] or ""):  # a literal letter would be quoted
             parts.append((_UNKNOWN, ""))
         elif (bracket := match["bracket"]) is None:
             parts.append(("", match["quoted"] or match["escaped"] or match["plain"] or ""))
@@ -78,14 +81,17 @@ def _sections(code: str) -> list[_Section]:
             condition = said[1], float(said[2])
         elif re.fullmatch("h+|m+|s+", bracket, re.IGNORECASE):
             parts.append((f"[{bracket.lower()}", ""))
-        elif bracket.startswith("$"):  # a currency, before its locale
+        elif bracket.startswith("$"):  # a currency symbol, followed by its locale
             parts.append(("", bracket[1:].partition("-")[0]))
     return found
 
 
 @lru_cache(maxsize=256)
 def around_text(code: str) -> list[str] | None:
-    """The literals between which a text is shown: `text.join(…)`. Empty: it is hidden. None: it is as typed."""
+    """Return the literals that the number format puts around a text value, for use as `text.join(literals)`.
+
+    An empty list means that the format hides the text. None means that it shows the text unchanged.
+    """
     sections = _sections(code)
     last = sections[-1]
     if "@" not in last.codes and len(sections) < 4:
@@ -97,7 +103,9 @@ def around_text(code: str) -> list[str] | None:
 
 @lru_cache(maxsize=256)
 def is_unread(code: str) -> bool:
-    """Whether a number in this format may be shown otherwise than `shown_number` gives it."""
+    """Return whether the number format is not fully supported, so that `shown_number` may differ from
+    Excel's display.
+    """
     for section in _sections(code)[:3]:
         names, codes = {name for name, _ in section.parts}, section.codes
         has_words = re.search(r"[^\W\d]", "".join(text for _, text in section.parts))
@@ -112,7 +120,10 @@ def is_unread(code: str) -> bool:
 
 
 def in_full(shown: str, value: float) -> str:
-    """12,345人 where 12345 is shown as 12千人 or 1.2万人: rounded to fit the column, it is still that number."""
+    """Expand a number displayed in rounded units to its full value: 12,345人 for 12345 shown as 12千人 or 1.2万人.
+
+    Any other text is returned unchanged.
+    """
     if found := _SCALED.fullmatch(shown[:100]):
         unit = _MAGNITUDES[found[3]]
         if abs(float(found[2].replace(",", "")) * unit - abs(value)) <= unit / 2:
@@ -121,14 +132,14 @@ def in_full(shown: str, value: float) -> str:
 
 
 def shown_text(text: str, code: str) -> str:
-    """「収納」 with the format @"課" is 収納課."""
+    """Apply an Excel number format to a text value: 「収納」 with the format @"課" gives 収納課."""
     literals = around_text(code)
     return text if literals is None or not text else text.join(literals)
 
 
-@lru_cache(maxsize=4096, typed=True)  # a column repeats its days
+@lru_cache(maxsize=4096, typed=True)  # a column repeats its dates
 def shown_number(value: int | float, code: str, epoch: datetime) -> str:
-    """Empty where the format hides it."""
+    """Format a numeric cell by the Excel number format `code`, as a number, date or time; "" if the format hides it."""
     section, has_sign = _section_for(value, code)
     if section is None or _UNKNOWN in section.codes:
         return number_text(value)
@@ -141,7 +152,7 @@ def shown_number(value: int | float, code: str, epoch: datetime) -> str:
 
 
 def _section_for(value: float, code: str) -> tuple[_Section | None, bool]:
-    """And whether a minus sign is still to be written."""
+    """Return the format section that applies to `value` (None if none does), and whether a minus sign must be added."""
     sections = [one for one in _sections(code)[:3] if "@" not in one.codes]
     if not sections or not code:
         return None, True
@@ -200,7 +211,7 @@ def _moment(value: float, section: _Section, epoch: datetime) -> str:
 
 
 def _clock(value: float, section: _Section) -> str:
-    """A time of the day, on a clock of 24 hours, or with [h] a duration."""
+    """Format an Excel time value as a 24-hour time of day, or as a duration if the format has [h]."""
     seconds, texts = round(abs(value) * 86_400), ["-" * (value < 0)]
     for name, text in section.parts:
         unit = name.lstrip("[")[:1]
@@ -214,12 +225,14 @@ def _clock(value: float, section: _Section) -> str:
 
 
 def whole_day(moment: datetime, lead: str = "", trail: str = "") -> str:
-    """With what its format writes before and behind it, such as 「自」, 「～」 or 「現在」."""
+    """Return the date in ISO form, with the words that its format puts around it, such as 「自」, 「～」
+    or 「現在」.
+    """
     return (_DATE_WORDS.sub("", lead) + moment_text(moment) + _DATE_WORDS.sub("", trail)).strip()
 
 
 def _in_part(moment: datetime, section: _Section) -> str:
-    """A year, a 年度 or a month. An era that the format leaves out is added, because the cell knows it."""
+    """Format a date whose number format shows only a year, fiscal year or month. Add the era if the format omits it."""
     era = era_of(moment.date())
     year, literals = era.year_of(moment.year), "".join(text for _, text in section.parts)
     unsaid = "" if "g" in section.codes or re.search("[令平昭RHS]", literals) else era.name

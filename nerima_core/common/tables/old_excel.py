@@ -1,4 +1,4 @@
-"""Reads an .xls (Excel 97–2003) with xlrd: python-calamine cannot tell struck-through cells or hidden rows."""
+"""Reads an .xls (Excel 97–2003) with xlrd, because python-calamine does not report strikethrough or hidden rows."""
 
 import io
 import struct
@@ -32,14 +32,14 @@ _UNREADABLE = (
     RecursionError,
     AttributeError,
 )
-# In nodes: a record, and a row up to the last that is formatted, which xlrd builds with all its blanks.
+# Budget costs in nodes: per record, and per row up to the last formatted one, which xlrd builds with all its blanks.
 _RECORD_COST, _ROW_COST, _BLANKS_A_NODE = 2, 10, 4
 _SHORT_SECTORS = 10_000
 _LEVELS = {1: superscripts.UP, 2: superscripts.DOWN}
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
-    """TableError when it is no .xls, or too large."""
+    """Read an .xls file into a Book. Raises TableError if it is not a valid .xls or is too large."""
     builder = SheetBuilder(budget)
     spend = builder.budget.spend
     try:
@@ -77,7 +77,10 @@ def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
 
 
 def _records(content: bytes) -> bytes:
-    """The workbook without its container, in whose chain of short sectors xlrd would follow a loop for ever."""
+    """Extract the workbook stream from its OLE container, with a limit on the sectors read.
+
+    Given the container itself, xlrd would follow a loop in the chain of short sectors forever.
+    """
     if not content.startswith(archives.OLE):
         return content
     container, sectors = CompDoc(content, logfile=io.StringIO()), Budget(nodes=_SHORT_SECTORS)
@@ -111,7 +114,10 @@ def _rows(book: Any, sheet: Any, budget: Budget, asides: list[NonCellContent]) -
 
 
 def _texts(book: Any, cell: Any, runs: list[tuple[int, int]]) -> tuple[str, str, NonCellContent]:
-    """As it is shown, without what is struck through, and what is unread. `runs`: (start, font), after the cell's."""
+    """Return a cell's displayed text, that text without struck-through parts, and any content that was not understood.
+
+    `runs` lists `(start, font index)` for each formatting run after the first, which has the cell's font.
+    """
     style = book.xf_list[cell.xf_index]
     code = book.format_map[style.format_key].format_str or number_formats.BUILT_IN.get(style.format_key, "General")
     if cell.ctype == xlrd.XL_CELL_TEXT:

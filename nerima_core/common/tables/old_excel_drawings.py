@@ -1,4 +1,4 @@
-"""What floats above the sheets of an .xls, of which xlrd gives only the notes ([MS-XLS] 2.4.181, 2.4.329)."""
+"""Reads the floating objects on .xls worksheets, of which xlrd provides only the notes ([MS-XLS] 2.4.181, 2.4.329)."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -12,7 +12,8 @@ _BOF, _EOF, _SHEET, _GROUP, _DRAWING, _OBJECT, _TEXT, _MORE = 0x809, 0x0A, 0x85,
 _ANCHOR = b"\x10\xf0\x12\x00\x00\x00"  # the type and length of an OfficeArtClientAnchorSheet
 _STATE = 0x12  # FtCblsData
 _BOXES, _SHAPES, _LISTS = (0x0B, 0x0C), (0x02, 0x03, 0x06, 0x08, 0x09, 0x0E, 0x1E), (0x0D, 0x12)
-_ACROSS, _DOWN, _ROW_PIXELS = 1024, 256, 40  # the units of a cell, and about how high one with several boxes is
+# anchor units per cell, and the approximate height of a row of several checkboxes
+_ACROSS, _DOWN, _ROW_PIXELS = 1024, 256, 40
 
 
 @dataclass
@@ -24,14 +25,14 @@ class _Object:
 
 
 def starts(stream: bytes, budget: Budget) -> list[int]:
-    """Where each worksheet begins; empty for a book in which nothing is drawn."""
+    """Return the stream offset of each worksheet, or `[]` if the workbook contains no drawings."""
     found = [(code, data) for code, data in _records(stream, 0, budget) if code in (_SHEET, _GROUP)]
     sheets = [unpack_from("<I", data)[0] for code, data in found if code == _SHEET and not data[5]]
     return sheets if any(code == _GROUP for code, _ in found) else []
 
 
 def read(stream: bytes, start: int, budget: Budget) -> tuple[list[Control], list[NonCellContent]]:
-    """Of the sheet that begins there."""
+    """Return the form controls and other floating content of the worksheet that begins at the offset `start`."""
     controls, asides = [], []
     for one in _objects(stream, start, budget):
         left, x, top, y, right, _, bottom, below = one.anchor
@@ -50,7 +51,7 @@ def read(stream: bytes, start: int, budget: Budget) -> tuple[list[Control], list
 
 
 def _records(stream: bytes, at: int, budget: Budget) -> Iterator[tuple[int, bytes]]:
-    """To the end of the substream, without those of a chart within it."""
+    """Yield `(record type, data)` for the BIFF substream at the offset `at`, skipping any embedded chart's records."""
     depth = 0
     while at + 4 <= len(stream):
         budget.spend("nodes")

@@ -1,4 +1,7 @@
-"""Reads an .ods (LibreOffice Calc). The libraries that read it give no merged, hidden or struck-through cells."""
+"""Reads an .ods file (LibreOffice Calc).
+
+Existing libraries are not used, because they do not report merged, hidden or struck-through cells.
+"""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -26,12 +29,12 @@ _WITHOUT_DAY = re.compile(r"\D*(?:\d+|元)\s*年(?:\s*\d+\s*月)?[^\d日]*|[RHS]
 _AROUND_DAY = re.compile(r"([^\dA-Za-z]*).*\d(?:日?\s*[（(]?[月火水木金土日](?:曜日?)?[)）]|日)?([^\dA-Za-z]*)")
 _BROKEN = "LibreOfficeのファイル（.ods）として開けません。パスワードを外して保存し直してください。"
 _BLANKS = {f"{TEXT}s": " ", f"{TEXT}tab": "\t", f"{TEXT}line-break": "\n"}
-_NODE_COST = 2  # against one of Excel
-_Run = tuple[str, bool, str]  # the text, whether it is struck through, its level
+_NODE_COST = 2  # budget cost of one XML node; a node of an Excel file costs 1
+_Run = tuple[str, bool, str]  # the text, whether it is struck through, and its superscript or subscript level
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
-    """TableError when it is no .ods, or too large."""
+    """Read the sheets of an .ods file. Raises TableError if the file is not a valid .ods or is too large."""
     reader = _Reader(budget or Budget())
     try:
         with archives.opened(content, "content.xml", _BROKEN, reader.budget, cost=_NODE_COST) as package:
@@ -51,14 +54,14 @@ def _count(element: Any, name: str) -> int:
 
 
 class _Reader:
-    """One pass over content.xml, whose styles stand before its tables."""
+    """A single-pass reader of an .ods file's content.xml, in which the styles come before the tables."""
 
     def __init__(self, budget: Budget) -> None:
         self.budget, self.builder = budget, SheetBuilder(budget)
         self.struck: set[str] = set()
         self.hidden: set[str] = set()
-        self.fonts: dict[str, str] = {}  # of the styles with a symbol font
-        self.levels: dict[str, str] = {}  # of those that raise or lower
+        self.fonts: dict[str, str] = {}  # style name → font, for the styles that use a symbol font
+        self.levels: dict[str, str] = {}  # style name → level, for superscript and subscript styles
 
     def read(self, elements: Iterable[Any]) -> None:
         for table, within in groupby(elements, lambda one: archives.ancestor(one, f"{TABLE}table")):
@@ -100,7 +103,7 @@ class _Reader:
                 )
 
     def _only_rows(self, elements: Iterable[Any]) -> Iterator[Any]:
-        """Takes note of the others, which stand before the rows."""
+        """Yield the row elements, and record the hidden columns, shapes and checkboxes that come before them."""
         column = 0
         for one in elements:
             if one.tag == _ROW:
@@ -117,7 +120,10 @@ class _Reader:
                 self.boxes[key] = is_ticked, one.get(f"{FORM}label", "")
 
     def _floating(self, parent: Any, row: int, column: int | None) -> None:
-        """Notes, controls and shapes: those of a cell, or without `column` those that are anchored to the page."""
+        """Collect the comments, form controls and shapes under `parent`.
+
+        `column` is None for objects that are anchored to the page and not to a cell.
+        """
         for one in parent:
             if one.tag == f"{DRAW}g":
                 self._floating(one, row, column)
@@ -170,7 +176,7 @@ class _Reader:
         return cells, unstruck
 
     def _texts(self, cell: Any, row: int, column: int) -> tuple[str, str]:
-        """As it is shown, and without what is struck through."""
+        """Return the cell's displayed text, and that text without its struck-through parts."""
         is_struck = cell.get(f"{TABLE}style-name") in self.struck
         font = self.fonts.get(cell.get(f"{TABLE}style-name"), "")
         lines = [self._runs(paragraph, is_struck, font, []) for paragraph in cell if paragraph.tag == f"{TEXT}p"]
@@ -188,13 +194,13 @@ class _Reader:
             if re.search(r"[\d千万]", text) and abs(value) >= 10 ** min(len(re.findall(r"\d", text)), 300):
                 self.asides.append(
                     NonCellContent(NonCellKind.FORMAT, text, row, column)
-                )  # it has more digits than are shown
+                )  # the value has more digits than the cell shows
             return unguard(text), "" if is_struck else unguard(text)
         left = "\n".join("".join(run for run, struck, _ in line if not struck) for line in lines)
         return unguard(text), unguard(left)
 
     def _runs(self, element: Any, is_struck: bool, font: str, runs: list[_Run]) -> list[_Run]:
-        """`runs` with those of `element` added."""
+        """Append the text runs of `element` and its descendants to `runs`, and return `runs`."""
         limits.check_text(len(runs))
         is_struck = is_struck or element.get(f"{TEXT}style-name") in self.struck
         blanks = _BLANKS.get(element.tag, "") * min(int(element.get(f"{TEXT}c", 1)), limits.MAX_COLUMNS)
@@ -208,7 +214,10 @@ class _Reader:
 
 
 def _date(shown: str, moment: datetime) -> str:
-    """As `number_formats` gives it for Excel."""
+    """Return a date cell's text as an ISO date, keeping the words around it, as `number_formats` does for Excel.
+
+    A cell that shows no day, only a year or month, is returned as shown.
+    """
     if _WITHOUT_DAY.fullmatch(shown[:100]):
         return shown
     around = _AROUND_DAY.fullmatch(shown[:100])

@@ -1,4 +1,4 @@
-"""表の読み取り: one uploaded file as sheets, whatever a Japanese office calls a table; or a refusal."""
+"""Reads an uploaded CSV, Excel, LibreOffice Calc or Word file into sheets of cells."""
 
 import csv
 import io
@@ -18,7 +18,7 @@ from nerima_core.common.text import strip_invisible
 
 CSV_SUFFIXES = (".csv", ".txt", ".tsv")
 EXCEL_SUFFIX = ".xlsx"
-# Imported when a file needs one: they are slow to load at each start.
+# Each reader is imported only when a file needs it, because loading them would slow down every start.
 _READERS = {EXCEL_SUFFIX: "excel", ".xls": "old_excel", ".ods": "open_document", ".docx": "word"}
 ACCEPTED = (*CSV_SUFFIXES, *_READERS)
 _OTHER_KINDS = {
@@ -27,13 +27,17 @@ _OTHER_KINDS = {
 }
 _SAVE_AS = "「Excelブック（.xlsx）」またはCSVとして保存し直してください。"
 _DELIMITERS = ",\t;"
-_OLD_EXCEL = (archives.OLE, b"\x09\x08", b"\x09\x04", b"\x09\x02", b"\x09\x00\x04\x00")  # or its bare records
+# an OLE container, or bare BIFF records
+_OLD_EXCEL = (archives.OLE, b"\x09\x08", b"\x09\x04", b"\x09\x02", b"\x09\x00\x04\x00")
 _MARKUP = re.compile(r"\s*<(?:[!?]|html|head|meta|body|table|style|div|h\d|p\b|workbook)", re.IGNORECASE)
-_FIRST_LINES = 30  # among which the header stands
+_FIRST_LINES = 30  # the header is expected within this many lines
 
 
 def is_short(files: Iterable[tuple[str, bytes]]) -> bool:
-    """Whether these (name, content) hold so little, or are refused so soon, that a person can wait for the result."""
+    """Return whether the files are read, or rejected, quickly enough for a user to wait for the result.
+
+    `files` are (name, content) pairs.
+    """
     budget = Budget(**limits.AT_ONCE)
     try:
         for name, content in files:
@@ -44,12 +48,12 @@ def is_short(files: Iterable[tuple[str, bytes]]) -> bool:
 
 
 def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Book:
-    """The sheets of a CSV, an .xlsx, .xls or .ods, or the tables of a .docx.
+    """Read the sheets of a CSV, .xlsx, .xls or .ods file, or the tables of a .docx file.
 
-    An .xls is read by its content, which is often text or HTML.
+    The format of an .xls file is detected from its content, which is often text or HTML. The files of one upload share
+    a `budget`.
 
-    TableError, in Japanese, for everything else and beyond `common.tables.limits`.
-    The files of one upload share a `budget`.
+    Raises TableError, with a Japanese message, for any other file and for one that exceeds `common.tables.limits`.
     """
     limits.check_size(len(content))
     suffix = PurePath(filename.strip()).suffix.lower()
@@ -78,7 +82,7 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
         raise TableError(f"名前は.xlsですが、中身は単一ファイルのWebページです。Excelで開き、{_SAVE_AS}")
     if is_export and _MARKUP.match(decoded.text):
         return html_tables.read(filename, decoded.text, budget)
-    # ="0102" is how an export keeps Excel from dropping the zeros.
+    # Exports write ="0102" to stop Excel from dropping the leading zero.
     text = re.sub(r'(?m)(?<![^\t,;\n])=("[^"\n]*")(?=[\t,;\r]|$)', r"\1", decoded.text) if is_export else decoded.text
     builder = SheetBuilder(budget)
     builder.add("", _split(text, _delimiter(text)))
@@ -86,8 +90,9 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
 
 
 def read_as_seen(filename: str, content: bytes, budget: Budget | None = None) -> Book:
-    """`read_book` for an import: each cell as it looks (`common.text.strip_invisible`), and no row that
-    shows nothing.
+    """Read a file for an import: like `read_book`, but without invisible characters and blank rows.
+
+    See `common.text.strip_invisible` for the characters that are removed.
     """
     book = read_book(filename, content, budget)
     for sheet in book.sheets:
@@ -102,14 +107,20 @@ def read_as_seen(filename: str, content: bytes, budget: Budget | None = None) ->
 
 
 def _delimiter(text: str) -> str:
-    """The one that stands, outside quotes, in most of the first lines: a title has none, and a text may have any."""
+    """Guess the CSV delimiter: the one that occurs outside quotes in the most of the first lines.
+
+    A single line is not enough, because a title line has no delimiter and free text may contain any.
+    """
     lines = "".join(text[:100_000].split('"')[::2]).splitlines()[:_FIRST_LINES]
     counts = {one: [line.count(one) for line in lines if one in line] for one in _DELIMITERS}
     return max(_DELIMITERS, key=lambda one: (len(counts[one]), counts[one][:1]))
 
 
 def _split(text: str, delimiter: str) -> Iterator[SheetRow]:
-    """The rows under the numbers that a spreadsheet gives them: an empty line counts, a line break in quotes not."""
+    """Parse CSV text and yield its non-empty rows, numbered as a spreadsheet would number them.
+
+    An empty line counts as a row; a line break inside quotes does not.
+    """
     if max(text.count("\n"), text.count("\r")) > limits.LAST_ROW:
         raise TableError(limits.TOO_MANY_ROWS)
     number = length = 0
@@ -118,7 +129,7 @@ def _split(text: str, delimiter: str) -> Iterator[SheetRow]:
         nonlocal length
         for line in io.StringIO(text, newline=""):
             length += len(line)
-            if length > limits.MAX_LINE:  # before it becomes millions of cells
+            if length > limits.MAX_LINE:  # stop before the line is split into millions of cells
                 raise csv.Error("field limit")
             yield line
 

@@ -1,4 +1,7 @@
-"""A file as it is laid out: sheets of cells, with what is merged, hidden or struck through. No header is known here."""
+"""Data classes for a table file's raw layout: sheets, rows and cells, with what is merged, hidden or struck through.
+
+Header rows are not identified at this level.
+"""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Mapping
@@ -25,14 +28,14 @@ class Merge(NamedTuple):
 
 
 class Covered(NamedTuple):
-    """A cell under a merged range: the range, and the text of its first cell."""
+    """A cell that is hidden by a merged range, with the range and the text of its first cell."""
 
     merge: Merge
     text: str
 
 
 class NonCellKind(StrEnum):
-    """What an `NonCellContent` is; the value is its name on a page."""
+    """The kinds of `NonCellContent`, such as a comment or a text box. Each value is the label that users see."""
 
     PARAGRAPH = "表の外の文"
     TEXT_BOX = "テキストボックス"
@@ -42,11 +45,11 @@ class NonCellKind(StrEnum):
     HEADER = "ヘッダー"
     FOOTER = "フッター"
     PICTURE = "図"  # also a shape without text, such as a circle drawn round an answer
-    SYMBOL = "記号用フォントの文字"  # one without a known meaning; 〓 stands for it in the text
+    SYMBOL = "記号用フォントの文字"  # a character with no known meaning; 〓 replaces it in the text
     HIDDEN = "隠し文字"  # also a value that its number format hides
     DELETED = "変更履歴で削除された文字"
     RUBY = "ふりがな"
-    # The reader could not render these; the cell has their words or their value.
+    # The reader could not render the following kinds, so the cell contains their raw text or value.
     RAISED = "上付き・下付きの文字"
     FIELD = "Wordのフィールド"
     FORMAT = "表示形式"
@@ -54,20 +57,23 @@ class NonCellKind(StrEnum):
 
     @property
     def is_unread(self) -> bool:
-        """Whether the text of its cell may be other than what a reader sees."""
+        """Whether this kind of content could not be rendered, so its cell's text may differ from the display."""
         return self in (NonCellKind.RAISED, NonCellKind.FIELD, NonCellKind.FORMAT, NonCellKind.FORMULA)
 
     @property
     def is_shown(self) -> bool:
-        """Whether a reader sees it as content, so that somebody must say what becomes of it."""
+        """Whether content of this kind counts as visible, so that a user must decide what to do with it.
+
+        Hidden text, deleted text and ruby do not count.
+        """
         return self not in (NonCellKind.HIDDEN, NonCellKind.DELETED, NonCellKind.RUBY)
 
 
 class NonCellContent(NamedTuple):
-    """Content that is in no cell's text.
+    """Content of a file that is not part of any cell's text, such as a comment, a text box or a footer.
 
-    `row` and `column` are of the cell that it lies on or was taken out of. Outside the grid `column` is None, and `row`
-    is the row that it follows: 0 before the table.
+    `row` and `column` locate the cell that the content lies on or was taken out of. Outside the grid `column` is None,
+    and `row` is the preceding row, or 0 before the table.
     """
 
     kind: NonCellKind
@@ -78,10 +84,10 @@ class NonCellContent(NamedTuple):
 
 @dataclass(slots=True)
 class SheetRow:
-    """A row with anything in it.
+    """A non-empty row of a sheet.
 
-    unstruck  position → what is left of a cell without its struck-through text
-    covered   position → the merged range that hides the cell
+    unstruck  column position → the cell's text without its struck-through parts
+    covered   column position → the merged range that hides the cell
     """
 
     number: int
@@ -91,29 +97,29 @@ class SheetRow:
     covered: Mapping[int, Covered] = field(default_factory=lambda: NOTHING)
 
     def at(self, position: int) -> str:
-        """The cell's own text; empty beyond the row's end."""
+        """Return the text of the cell in column `position`, ignoring merges; "" beyond the end of the row."""
         return self.cells[position] if position < len(self.cells) else ""
 
     def shown(self, position: int) -> str:
-        """What a reader sees at that place: a merged range shows its text in all its cells."""
+        """Return the text that is visible in column `position`. Every cell of a merged range gives the range's text."""
         return self.covered[position].text if position in self.covered else self.at(position)
 
     def continues(self, position: int) -> bool:
-        """Whether the cell is merged with the one above it."""
+        """Return whether the cell in column `position` is merged with the cell above it."""
         return position in self.covered and self.covered[position].merge.top < self.number
 
     @property
     def width(self) -> int:
-        """With the cells that merged ranges cover."""
+        """The number of columns in the row, including cells that are covered by merged ranges."""
         return max(len(self.cells), max(self.covered, default=-1) + 1)
 
 
 @dataclass
 class Sheet:
-    """A worksheet, a table of a Word file, or a CSV (which has no name).
+    """A worksheet, a table of a Word file, or a CSV file (whose sheet has no name).
 
-    Hidden sheets, rows and columns keep their text, and the caller leaves them out. A check box is ■ or □ in its cell.
-    A row that holds nothing but the lower part of a merged range is not among `rows`.
+    Hidden sheets, rows and columns keep their text; the caller must skip them. A checkbox appears as ■ or □ in its
+    cell. `rows` omits a row that contains only the lower part of a merged range.
     """
 
     name: str
@@ -125,7 +131,10 @@ class Sheet:
 
 @dataclass
 class Book:
-    """One file. `encoding` is a key of `common.tables.decoding.LABELS`; `warnings` are Japanese sentences."""
+    """The sheets that were read from one file.
+
+    `encoding` is a key of `common.tables.decoding.LABELS`; `warnings` are Japanese sentences.
+    """
 
     name: str
     encoding: str
@@ -134,12 +143,12 @@ class Book:
 
     @property
     def is_text(self) -> bool:
-        """Whether a stray delimiter can have shifted the cells of a row."""
+        """Whether the file is delimited text (CSV), in which a stray delimiter may have shifted a row's cells."""
         return self.encoding in TEXT_ENCODINGS
 
 
 class SheetBuilder:
-    """Makes the sheets of one file, and refuses the file as soon as it passes a limit."""
+    """A collector of one file's sheets, which raises TableError as soon as the file exceeds a size limit."""
 
     def __init__(self, budget: Budget | None = None) -> None:
         self.sheets: list[Sheet] = []
@@ -156,9 +165,10 @@ class SheetBuilder:
         asides: Iterable[NonCellContent] = (),
         complete: Callable[[list[SheetRow]], list[SheetRow]] | None = None,
     ) -> None:
-        """The other arguments are read after `rows`, so one pass over a file may give all.
+        """Append a sheet that is built from `rows`.
 
-        `complete` adds to the rows what a file keeps apart from its cells.
+        `rows` is consumed before the other iterables, so a reader may fill those during the same pass over the file.
+        `complete` adds content to the rows that the file stores separately from its cells, such as checkboxes.
         """
         limits.check_sheets(len(self.sheets) + 1)
         kept = [row for row in rows if self._counts(row)]

@@ -1,4 +1,4 @@
-"""Raised and lowered runs as plain text that cannot be mistaken for the rest of a number or a name."""
+"""Converts superscript and subscript runs to plain text that cannot be mistaken for part of a number or a name."""
 
 import re
 import unicodedata
@@ -11,9 +11,10 @@ _MARK = re.compile(r"\(?(?:[※*†]+|注)\d*\)?")
 
 
 def rendered(runs: Sequence[tuple[str, str]]) -> tuple[list[str], str]:
-    """The text of each (text, UP or DOWN or anything else), and what is off the line for no known reason.
+    """Return the plain text of each run, and any superscript or subscript text whose meaning was not recognized.
 
-    850 with a raised 1 is 850¹. What is unknown stays, in brackets.
+    Each run is (text, level), where the level is UP, DOWN or anything else for normal text. 850 with a superscript 1
+    becomes 850¹. Unrecognized text is kept, in brackets.
     """
     texts, unread = [text for text, _ in runs], ""
     levels = [level if level in (UP, DOWN) else "" for _, level in runs]
@@ -23,7 +24,7 @@ def rendered(runs: Sequence[tuple[str, str]]) -> tuple[list[str], str]:
         first, *rest = group
         words = "".join(texts[at] for at in (first, *rest))
         folded = unicodedata.normalize("NFKC", words).strip()
-        is_formula = level == DOWN and first > 0 and re.search(r"[A-Za-z]\Z", texts[first - 1])  # CO₂
+        is_formula = level == DOWN and first > 0 and re.search(r"[A-Za-z]\Z", texts[first - 1])  # as in CO₂
         if not level or is_formula or folded in ("", "st", "nd", "rd", "th", "TM", "®"):
             continue
         if level == UP and re.fullmatch(r"\(?[0-9]{1,2}\)?", folded):

@@ -1,4 +1,4 @@
-"""Characters of symbol fonts, which are stored as letters or private-use codes and shown as boxes and ticks."""
+"""Maps the characters of symbol fonts such as Wingdings to the Unicode checkboxes and signs that they display."""
 
 from nerima_core.common.tables.cp932 import GETA
 
@@ -31,12 +31,15 @@ _PRIVATE = 0xF000  # Office stores the code 0xFE as U+F0FE, or as þ
 
 
 def is_symbol_font(font: str) -> bool:
-    """Whether its letters are pictures."""
+    """Return whether `font` is a known symbol font, such as Wingdings, which draws icons in place of letters."""
     return font.lower() in _FONTS
 
 
 def shown(text: str, font: str) -> str:
-    """What `text` looks like in `font`; 〓 for a picture that has no meaning here. Japanese falls to another font."""
+    """Convert `text` in a symbol font to the Unicode signs that it displays, with 〓 for an unknown sign.
+
+    Text in an ordinary font is returned unchanged. So are Japanese characters, which Office draws in a fallback font.
+    """
     table = _FONTS.get(font.lower())
     if table is None:
         return text

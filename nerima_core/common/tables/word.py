@@ -1,4 +1,4 @@
-"""Reads the tables of a .docx, each as a sheet. The text around a table is among its asides."""
+"""Reads each table of a .docx file as a sheet. The text around a table goes into the sheet's `asides`."""
 
 from collections.abc import Iterable, Iterator
 from itertools import groupby
@@ -12,11 +12,14 @@ from nerima_core.common.tables.word_text import Block, Paragraph, TableRow, para
 
 __all__ = ["W", "is_on", "properties", "read"]
 
-_NODE_COST = 4  # against one of Excel
+_NODE_COST = 4  # budget cost of one XML node; a node of an Excel file costs 1
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
-    """TableError when it is no .docx, too large, or has no table."""
+    """Read each table of a .docx file as a sheet.
+
+    Raises TableError if the file is not a valid .docx, is too large, or has no table.
+    """
     builder = SheetBuilder(budget)
     asides: list[NonCellContent] = []
     for _, blocks in groupby(_with_boxed_tables(read_blocks(content, builder.budget, cost=_NODE_COST)), _Tables()):
@@ -31,7 +34,7 @@ def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
 
 
 class _Tables:
-    """The table that a block belongs to: its own, or the last before it."""
+    """A `groupby` key that maps a block to the number of its table, or of the last table before it."""
 
     last = 0
 
@@ -41,7 +44,10 @@ class _Tables:
 
 
 def _with_boxed_tables(blocks: Iterable[Block]) -> Iterator[Block]:
-    """A table that was put into a text box, to place it on the page, is a table like the others."""
+    """Yield the blocks, moving the table rows out of a paragraph's text boxes to follow that paragraph.
+
+    Authors put a table into a text box just to position it on the page, so it is read like any other table.
+    """
     for block in blocks:
         rows: list[Block] = []
         if isinstance(block, Paragraph) and block.boxes:
@@ -53,7 +59,7 @@ def _with_boxed_tables(blocks: Iterable[Block]) -> Iterator[Block]:
 def _rows(
     blocks: Iterable[Block], merges: list[Merge], asides: list[NonCellContent], budget: Budget
 ) -> Iterator[SheetRow]:
-    above: dict[int, int] = {}  # position → which of `merges` covers it in the row above
+    above: dict[int, int] = {}  # column position → index of the range in `merges` that covers it in the row above
     number = 0
     for block in blocks:
         if isinstance(block, TableRow):
@@ -74,7 +80,7 @@ def _row(row: TableRow, number: int, asides: list[NonCellContent]) -> SheetRow:
         limits.check_columns(at + cell.span)
         only = cell.blocks[0] if len(cell.blocks) == 1 else None
         if isinstance(only, Paragraph) and not (only.number or only.struck or only.asides or only.boxes):
-            text = only.text.strip()  # nearly every cell of a long table
+            text = only.text.strip()  # fast path: nearly every cell of a long table
         else:
             text, left = _texts(cell.blocks)
             unstruck |= {at: left} if left != text else {}
@@ -84,7 +90,10 @@ def _row(row: TableRow, number: int, asides: list[NonCellContent]) -> SheetRow:
 
 
 def _merge(row: TableRow, number: int, above: dict[int, int], merges: list[Merge], budget: Budget) -> dict[int, int]:
-    """Adds the row's cells to `merges`, and returns the next row's `above`."""
+    """Record the row's merged cells in `merges`, and return a dict from column position to index in `merges`.
+
+    The result is passed as `above` for the next row.
+    """
     at = min(row.before, limits.MAX_COLUMNS)
     here: dict[int, int] = {}
     for cell in row.cells:
@@ -104,7 +113,10 @@ def _merge(row: TableRow, number: int, above: dict[int, int], merges: list[Merge
 
 
 def _texts(blocks: list[Block]) -> tuple[str, str]:
-    """As it is shown, and without what is struck through. A table within a cell gives a line for each paragraph."""
+    """Return the blocks' displayed text, and that text without its struck-through parts.
+
+    Each paragraph, also in a nested table, gives one line.
+    """
     lines = [("" if one.number == BULLET else one.number and f"{one.number} ", one) for one in paragraphs(blocks)]
     text = "\n".join([number + one.text for number, one in lines]).strip()
     if not any(one.struck for _, one in lines):

@@ -1,24 +1,26 @@
-"""What Word draws for a field whose result is not in the file (ECMA-376, 17.16)."""
+"""Works out the text that Word displays for a field code whose result is not stored in the file (ECMA-376, 17.16)."""
 
 import re
 
 from nerima_core.common.tables import symbols
 
 _CIRCLE = "\u20dd"  # combines with the character before it
-_LONGEST = 300  # characters of an instruction that is understood
-_DRAWN = ("eq", "symbol", "macrobutton")  # anew each time, whatever result a file has
+_LONGEST = 300  # longer instructions, in characters, are not interpreted
+_DRAWN = ("eq", "symbol", "macrobutton")  # Word always redraws these fields, ignoring any stored result
 _UNSEEN = re.compile("|xe|t[ac]|rd|set|ask|advance|addin|private|page|numpages|form(?:text|checkbox|dropdown)")
 _SWITCH = re.compile(r'\\\*\s*(?:"[^"]*"|[^\s\\]+)|\\[a-z]+(?:\s*-?\d+(?=\s*[(\\]))?', re.I)
 _SHIFTED = re.compile(r"\\s\s*\\(up|do)\s*-?\d*\s*\(([^()]*)\)", re.I)
-# 囲い文字, 均等割り付け, 組み文字 and the ruby of old documents are all overlays: eq \o\ac(□,レ).
+# Enclosed characters (囲い文字), justified text (均等割り付け), combined characters (組み文字) and the ruby of old
+# documents are all overlay fields, such as eq \o\ac(□,レ).
 _OVERLAY = re.compile(r'(?:\\\*\s*(?:"[^"]*"|[^\s\\]+)\s*)*\\o\s*(?:\\a[cdlr]\s*)?\((.*)\)', re.I | re.S)
 _SYMBOL = re.compile(r'(\d{2,3})\s.*?\\f\s*"([^"]+)".*')
 
 
 def shown(instruction: str, result: str | None) -> tuple[str | None, bool]:
-    """The text, or None where the stored `result` holds; and whether the field is understood.
+    """Return the text that Word displays for a field, and whether the field's instruction was understood.
 
-    One that is not gives its words without its codes.
+    The text is None if the stored `result` should be used. An EQ field that is not understood gives its stored result,
+    or else its text without the switches.
     """
     name = re.split(r"[\s\\]", instruction.strip(), maxsplit=1)[0].lower()
     rest = instruction.strip()[len(name) :].strip()

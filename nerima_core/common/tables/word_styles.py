@@ -1,4 +1,4 @@
-"""What a Word paragraph or run has from outside itself: its styles, and its automatic number (段落番号)."""
+"""Resolves the styles of a Word document's paragraphs and runs, and their automatic numbering (段落番号)."""
 
 import re
 from collections.abc import Iterator
@@ -22,22 +22,25 @@ _SERIES = {
     "lowerLetter": "abcdefghijklmnopqrstuvwxyz",
     "upperLetter": "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
 }
-_DEPTHS = 9  # of a list, as Word has it
-_DEEPEST_STYLE = 12  # of styles based on each other, which may be a loop
+_DEPTHS = 9  # the number of list levels in Word
+_DEEPEST_STYLE = 12  # limit on a chain of basedOn styles, which may be circular
 
 
 def properties(element: Any, tag: str) -> dict[str, str]:
-    """{name: value} of what the child `tag` (rPr, tcPr …) sets; "" for a property without a value."""
+    """Return {name: value} for the properties in the element's child `tag`, such as rPr or tcPr.
+
+    A property without a value maps to "".
+    """
     for child in element:
         if (name := child.tag) == W + tag:
             return {one.tag[len(W) :]: one.get(_VALUE) or one.get(_ASCII) or one.get(_LATIN, "") for one in child}
-        if name in _CONTENT:  # which follows the properties
+        if name in _CONTENT:  # properties always come before the content
             break
     return {}
 
 
 def is_on(found: dict[str, str], name: str) -> bool:
-    """Whether a switch among `properties` is set."""
+    """Return whether the Word toggle property `name` is switched on in `found`, a result of `properties`."""
     return found.get(name, "0") not in _OFF
 
 
@@ -48,7 +51,7 @@ class _Level(NamedTuple):
 
 
 class Styles:
-    """The styles and lists of one document. A part is read once, and only if the text refers to it."""
+    """The styles and list definitions of one Word document. Each XML part is read once, and only when needed."""
 
     def __init__(self, package: archives.Package, parts: dict[str, str]) -> None:
         self._package, self._parts = package, parts
@@ -77,7 +80,7 @@ class Styles:
         return {key: abstract.get(base, {}) | levels for key, (base, levels) in own.items()}
 
     def of(self, name: str | None) -> dict[str, str]:
-        """The run properties and the list that a style sets, with those of the styles that it is based on."""
+        """Return the run properties and list settings of the Word style `name`, including inherited ones."""
         if not name:
             return {}
         if name not in self._resolved:
@@ -89,7 +92,10 @@ class Styles:
         return self._resolved[name]
 
     def next_number(self, paragraph: Any, style: dict[str, str]) -> str:
-        """What Word prints before the paragraph; empty for one of no list. Ask in the order of the document."""
+        """Advance the list counter and return the paragraph's automatic number or bullet; "" if it is not in a list.
+
+        Call this for the paragraphs in document order.
+        """
         found = style | _list_of(paragraph)
         key, depth = found.get("numId", ""), int(found.get("ilvl") or 0)
         levels = self._lists.get(key, {}) if key else {}
@@ -113,7 +119,7 @@ def _value(parent: Any, tag: str) -> str:
 
 
 def _list_of(element: Any) -> dict[str, str]:
-    """numId and ilvl of a paragraph or a style, where it has them."""
+    """Return the list id (numId) and list level (ilvl) of a Word paragraph or style, as far as they are set."""
     found = next((properties(one, "numPr") for one in element.iterchildren(f"{W}pPr")), {})
     return {name: found[name] for name in ("numId", "ilvl") if found.get(name)}
 
@@ -128,7 +134,10 @@ def _levels(parent: Any) -> dict[int, _Level]:
 
 
 def _pattern(level: Any) -> str:
-    """A bullet of a symbol font is a box, a tick, or just a bullet."""
+    """Return the number template of a Word list level, such as "%1.".
+
+    A bullet in a symbol font becomes a checkbox, a tick or a plain bullet.
+    """
     text = _value(level, "lvlText")
     if _value(level, "numFmt") == "bullet":
         sign = symbols.shown(text, properties(level, "rPr").get("rFonts", ""))

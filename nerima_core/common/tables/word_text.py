@@ -1,4 +1,7 @@
-"""A .docx as Word shows it with all changes accepted: paragraphs and table rows in reading order (ECMA-376, 17)."""
+"""Reads a .docx file into paragraphs and table rows in reading order, with all tracked changes accepted.
+
+See ECMA-376, 17.
+"""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -16,7 +19,7 @@ from nerima_core.common.tables.word_styles import Styles, W, is_on, properties
 BROKEN = "Wordファイルとして開けません。Wordで開いて保存し直してください。"
 _P, _ROW, _CELL, _RUN, _CHUNK = (W + tag for tag in ("p", "tr", "tc", "r", "altChunk"))
 _CHARACTERS = {f"{W}tab": "\t", f"{W}ptab": "\t", f"{W}br": "\n", f"{W}cr": "\n", f"{W}noBreakHyphen": "-"}
-_FALLBACK = "{http://schemas.openxmlformats.org/markup-compatibility/2006}Fallback"  # a second copy, for old readers
+_FALLBACK = "{http://schemas.openxmlformats.org/markup-compatibility/2006}Fallback"  # a duplicate for old readers
 _SKIPPED = {_FALLBACK, *(W + tag for tag in ("pPr", "rPr", "sdtPr", "moveFrom"))}
 _TEXTS = {f"{W}t", "{http://schemas.openxmlformats.org/officeDocument/2006/math}t"}
 _OMITTED = {f"{W}del": NonCellKind.DELETED, f"{W}rt": NonCellKind.RUBY}
@@ -26,18 +29,18 @@ _NOTES = {"footnote": NonCellKind.FOOTNOTE, "endnote": NonCellKind.ENDNOTE, "com
 _REFERENCES = {f"{W}{name}Reference": name for name in _NOTES}
 _MARGINS = {"header": NonCellKind.HEADER, "footer": NonCellKind.FOOTER}
 _GOES_ON = ("", "continue")
-_RAISED_BY = 6  # half points of a run's position, from which it is off the line
+_RAISED_BY = 6  # in half points; a run that is raised this far counts as superscript
 
 
 @dataclass(slots=True)
 class Paragraph:
-    """A paragraph. Check boxes of every kind are □ and ■ or ☑ in its text.
+    """A paragraph of a Word document. Checkboxes of every kind appear in its text as □, and as ■ or ☑ when ticked.
 
-    text      as it is shown, line breaks and tabs included
-    unstruck  the same without what is struck through; `struck` is that
-    number    its automatic number or bullet, which is not in `text`
-    asides    what is attached to it or left out of it; they have no row or column
-    boxes     the blocks of each text box that is anchored in it
+    text      the displayed text, including line breaks and tabs
+    unstruck  `text` without its struck-through parts, which are in `struck`
+    number    the automatic number or bullet, which is not part of `text`
+    asides    content that is attached to the paragraph or omitted from `text`; it has no row or column
+    boxes     the blocks of each text box that is anchored in the paragraph
     """
 
     text: str = ""
@@ -49,7 +52,10 @@ class Paragraph:
 
 
 class Cell(NamedTuple):
-    """`span`: in columns of the grid. `joins_above`, `joins_left`: it is merged with that cell."""
+    """A cell of a Word table.
+
+    `span` is its width in grid columns. `joins_above` and `joins_left` say whether it is merged with that neighbour.
+    """
 
     blocks: list[Block]
     span: int = 1
@@ -58,7 +64,10 @@ class Cell(NamedTuple):
 
 
 class TableRow(NamedTuple):
-    """`table` is the same for the rows of one table; `before`: the columns of the grid left of its first cell."""
+    """A row of a Word table.
+
+    `table` is a number shared by the rows of one table. `before` counts the grid columns to the left of the first cell.
+    """
 
     table: int
     cells: list[Cell]
@@ -66,14 +75,16 @@ class TableRow(NamedTuple):
     is_hidden: bool = False
 
 
-# An Aside by itself: a header, a footer, a deleted row, an embedded document, a note that nothing refers to.
+# A NonCellContent is a block of its own for a header, a footer, a deleted row, an embedded document, or a note that
+# nothing refers to.
 Block = Paragraph | TableRow | NonCellContent
 
 
 def read_blocks(content: bytes, budget: Budget, *, cost: int = 1) -> Iterator[Block]:
-    """The body, piece by piece, and then what stands around it. `cost`: of a node of the XML.
+    """Yield the blocks of a .docx file's body, and then its unreferenced notes, headers and footers.
 
-    Raises TableError: BROKEN, or OverBudget. Each cell, paragraph and run spends an element.
+    `cost` is the budget cost of one XML node. Each cell, paragraph and run also spends one of the budget's elements.
+    Raises TableError with the message BROKEN, or its subclass OverBudget.
     """
     try:
         with archives.opened(content, "_rels/.rels", BROKEN, budget, cost=cost) as package:
@@ -88,7 +99,7 @@ def read_blocks(content: bytes, budget: Budget, *, cost: int = 1) -> Iterator[Bl
 
 
 def paragraphs(blocks: Iterable[Block]) -> Iterator[Paragraph]:
-    """Also those of tables among the blocks; not those of text boxes."""
+    """Yield the paragraphs in `blocks`, including those in table cells but not those in text boxes."""
     for block in blocks:
         if isinstance(block, Paragraph):
             yield block
@@ -97,7 +108,10 @@ def paragraphs(blocks: Iterable[Block]) -> Iterator[Paragraph]:
 
 
 def _outermost(parent: Any, *tags: str) -> Iterator[Any]:
-    """Also within content controls, which wrap rows, cells and paragraphs."""
+    """Yield the outermost descendants of `parent` that have one of `tags`.
+
+    Direct children are not enough, because content controls wrap rows, cells and paragraphs.
+    """
     for child in parent:
         if child.tag in tags:
             yield child
@@ -129,7 +143,7 @@ class _Reader:
                 found.append(
                     NonCellContent(_MARGINS[part[1]], "\n".join(filter(None, map(_with_boxes, lines))).strip())
                 )
-        # More than a page number.
+        # Skip duplicates, and texts that are only a page number.
         return (one for one in dict.fromkeys(found) if re.search(r"[^\d\s\-－―/]", one.text))
 
     def blocks(self, elements: Iterable[Any]) -> Iterator[Block]:
@@ -166,7 +180,7 @@ class _Reader:
         line.finish()
         mark = properties(element.find(f"{W}pPr"), "rPr") if "rPr" in own else {}
         if not found.text and ("del" in mark or "moveFrom" in mark or is_on(style | mark, "vanish")):
-            return found if found.asides or found.boxes else None  # it is gone, and takes no number
+            return found if found.asides or found.boxes else None  # a removed paragraph takes no list number
         found.number = self.styles.next_number(element, style) if style or "numPr" in own else ""
         return found
 
@@ -177,20 +191,23 @@ def _with_boxes(paragraph: Paragraph) -> str:
 
 @dataclass
 class _Field:
-    """`result`: where it begins among the runs, if the file has one."""
+    """A Word field that is being read.
+
+    `result` is the index of the run at which its stored result begins, or None if the file stores no result.
+    """
 
     instruction: str = ""
     result: int | None = None
 
 
 class _Line:
-    """Gathers the runs of one paragraph."""
+    """A collector of the text runs of one Word paragraph."""
 
     def __init__(self, reader: _Reader, paragraph: Paragraph, style: dict[str, str]) -> None:
         self.reader, self.paragraph, self.style = reader, paragraph, style
-        self.runs: list[tuple[str, str, bool]] = []  # the text, its level, whether it is struck through
+        self.runs: list[tuple[str, str, bool]] = []  # text, superscript or subscript level, struck through
         self.omitted: dict[NonCellKind, list[str]] = {}
-        self.fields: list[_Field] = []  # those that have begun
+        self.fields: list[_Field] = []  # the fields that have begun but not yet ended
 
     def finish(self) -> None:
         found = self.paragraph
@@ -248,7 +265,10 @@ class _Line:
         self.runs.append((text, level, is_on(font, "strike") or is_on(font, "dstrike")))
 
     def _field(self, ended: _Field) -> str:
-        """What it shows in place of its result, which is then taken back."""
+        """Return the text that replaces a Word field's stored result, and remove that result from the runs.
+
+        Return "" and leave the runs alone if the stored result is to be kept.
+        """
         result = None if ended.result is None else "".join(run[0] for run in self.runs[ended.result :])
         text, is_understood = word_fields.shown(ended.instruction, result)
         if not is_understood:
@@ -268,7 +288,10 @@ class _Line:
         return _form_field(mark)
 
     def _special(self, element: Any) -> str | None:
-        """The text of what is no plain text; None for what only wraps runs."""
+        """Handle a symbol, content control, field mark, note reference, drawing or break, and return its text.
+
+        Return None for any other element, whose children the caller must read.
+        """
         tag = element.tag
         if tag == f"{W}sym":
             sign, font = chr(int(element.get(f"{W}char", "F000"), 16) & 0xFFFF), element.get(f"{W}font", "")
@@ -297,7 +320,10 @@ class _Line:
 
 
 def _control(control: Any) -> str | None:
-    """A content control's check box, whatever sign it is drawn with; nothing for a prompt to fill one in."""
+    """Return ■ or □ for a checkbox content control, and "" for a control that only shows its placeholder.
+
+    Return None for any other control, whose content is read as ordinary text.
+    """
     if (box := control.find(f"{W}sdtPr/{_W14}checkbox")) is not None:
         state = box.find(f"{_W14}checked")
         return "■" if state is not None and state.get(f"{_W14}val", "1") in ("1", "true") else "□"
@@ -305,7 +331,7 @@ def _control(control: Any) -> str | None:
 
 
 def _form_field(mark: Any) -> str:
-    """The check box or the chosen entry of one of Word's old form fields."""
+    """Return ■ or □ for a legacy Word checkbox field, the selected entry for a drop-down field, and otherwise ""."""
     for data in mark.iterchildren(f"{W}ffData"):
         if data.find(f"{W}checkBox") is not None:
             state = properties(data, "checkBox")

@@ -1,4 +1,4 @@
-"""表の書き出し: what a list shows as a file that Excel opens and `read_book` reads back."""
+"""Writes a list as a CSV or .xlsx file that Excel can open and `read_book` can read back."""
 
 import csv
 import io
@@ -19,16 +19,19 @@ from nerima_core.common.tables.numeric_cells import FigureText, number_in
 CSV_ENCODINGS = ("cp932", "utf-8-sig", "utf-8")
 _FIRST_ROW = 2  # the header is row 1
 _NARROW, _WIDE = 8, 60
-# What XML cannot hold, a carriage return that it would change, and a text that looks like Excel's way to write them.
+# Escape characters that XML cannot contain, the carriage return (which XML would normalize), and literal text that
+# looks like Excel's _xHHHH_ escape.
 _TO_ESCAPE = re.compile("[\x00-\x08\x0b-\x1f\ufffe\uffff]|_(?=x[0-9A-Fa-f]{4}_)")
 _WIDTH_SAMPLE = 500
 
 
 def csv_bytes(columns: Sequence[str], rows: Iterable[Sequence[str]], encoding: str) -> Written:
-    """CSV in "cp932", "utf-8-sig" (with BOM, as Excel wants it) or "utf-8", formulas made harmless.
+    """Return the table as CSV, with formulas escaped, together with the characters that had to be replaced.
 
-    In CP932 〜 and its like become their Windows twins, an IVS loses its selector and what is left over becomes 〓;
-    each is reported with its place, the twins apart from what is lost. ValueError for another encoding.
+    `encoding` is "cp932", "utf-8-sig" (with the BOM that Excel needs) or "utf-8"; any other raises ValueError. In
+    CP932, characters such as 〜 become their Windows equivalents, an ideographic variation sequence loses its selector,
+    and any other unsupported character becomes 〓. Each replacement is reported with its row and column: equivalents in
+    `twins`, losses in `replaced`.
     """
     if encoding not in CSV_ENCODINGS:
         raise ValueError(f"{encoding} is none of {CSV_ENCODINGS}")
@@ -43,7 +46,10 @@ def csv_bytes(columns: Sequence[str], rows: Iterable[Sequence[str]], encoding: s
 
 
 def write_csv(file: BinaryIO, columns: Sequence[str], rows: Iterable[Sequence[str]]) -> int:
-    """The CSV of `csv_bytes` in "utf-8-sig", row by row, for tables of any length; answers how many rows they were."""
+    """Stream the table to `file` as UTF-8 CSV with a BOM, with formulas escaped, and return the number of data rows.
+
+    The format is that of `csv_bytes`, but the table may be of any length.
+    """
     count = 0
     with io.TextIOWrapper(file, "utf-8-sig", newline="") as text:
         writer = csv.writer(text, quoting=csv.QUOTE_ALL)
@@ -61,10 +67,10 @@ def xlsx_bytes(
     conditions: Sequence[Sequence[str]] = (),
     figure_columns: Collection[str] = (),
 ) -> bytes:
-    """Return an Excel book in which an exact `FigureText` is a number, and every other cell a text.
+    """Return the table as an .xlsx file. An exact `FigureText` becomes a number, and every other cell is text.
 
-    `conditions` get a second sheet. What is typed below the rows stays a text too, except under figures and in
-    `figure_columns`. Raises TableError for a cell that is longer than Excel holds.
+    `conditions` go on a second sheet. Columns are formatted as text, so that later input stays text too, except for
+    those that contain figures or are in `figure_columns`. Raises TableError for a cell that is too long for Excel.
     """
     from openpyxl import Workbook  # seldom needed, and slow to load at each start
     from openpyxl.styles import Font
@@ -91,7 +97,7 @@ def xlsx_bytes(
         if conditions:
             _add_conditions(book, [*conditions, ("件数", FigureText(f"{len(rows):,}件"))])
     finally:
-        book.save(file)  # also when the work is abandoned: only this removes the sheet's temporary file
+        book.save(file)  # also after an error, because only saving removes the sheet's temporary file
     return file.getvalue()
 
 
@@ -103,7 +109,7 @@ def _add_conditions(book: Any, lines: Sequence[Sequence[str]]) -> None:
 
 
 def _fitted(number: int, column: str, cell: str, written: Written) -> str:
-    """The cell as CP932 holds it; each character that stands otherwise is noted in `written`."""
+    """Return the cell's text with only CP932 characters, and record each replaced character in `written`."""
     if in_cp932(cell):
         return cell
     for character, form in twins(cell):
@@ -121,7 +127,7 @@ def _fitted(number: int, column: str, cell: str, written: Written) -> str:
 
 
 def _text(number: int, column: str, cell: str) -> str:
-    """The cell as Excel writes it."""
+    """Escape a cell's text for an .xlsx file. Raises TableError if it is too long for an Excel cell."""
     text = _TO_ESCAPE.sub(lambda found: f"_x{ord(found[0]):04X}_", guard_typed(cell))
     if len(text) > limits.MAX_CELL:
         raise TableError(
@@ -141,9 +147,9 @@ def _cell(sheet: Any, text: str, font: Any = None) -> Any:
         cell.number_format = number.number_format
         return cell
     if isinstance(text, FigureText) and not text:
-        return None  # an empty text would break a formula, and make a text of the figure that is typed there
+        return None  # an empty string would break formulas, and turn a number entered there into text
     cell = WriteOnlyCell(sheet, str(text))
-    # Never a formula or an error, whatever it looks like; and a text again after the cell was edited.
+    # Force the text type, so that the cell is never read as a formula or an error, even after it is edited.
     cell.data_type = "s"
     cell.number_format = "@"
     if font is not None:
@@ -152,7 +158,7 @@ def _cell(sheet: Any, text: str, font: Any = None) -> Any:
 
 
 def _widths(columns: Sequence[str], rows: Sequence[Sequence[str]]) -> list[int]:
-    """Of each column, wide enough for its longest line among the first rows."""
+    """Return each column's width, fitted to its longest line in the first rows, within fixed limits."""
     longest = [0] * len(columns)
     for cells in (columns, *islice(rows, _WIDTH_SAMPLE)):
         for position, cell in enumerate(cells):

@@ -1,4 +1,4 @@
-"""Tags for rows of fields that begin with one."""
+"""Template tags for repeating rows of form fields, of which empty ones after the first are collapsed."""
 
 from collections.abc import Iterable
 
@@ -14,9 +14,10 @@ register = template.Library()
 
 @register.simple_block_tag
 def spare_row(content: SafeString, is_folded: bool, name: str) -> SafeString:
-    """`{% spare_row row.is_spare "文書" %}…{% endspare_row %}` folds a spare row behind the button 「文書を追加」.
+    """Collapse the enclosed form row behind an "add" button if `is_folded`.
 
-    The stylesheet shows only the first such button among its siblings, so each press gives one row, without a script.
+    `{% spare_row row.is_spare "文書" %}…{% endspare_row %}` labels the button 「文書を追加」. The stylesheet shows only
+    the first such button among siblings, so each click reveals one row without JavaScript.
     """
     if not is_folded:
         return content
@@ -26,5 +27,5 @@ def spare_row(content: SafeString, is_folded: bool, name: str) -> SafeString:
 
 @register.filter
 def is_spare(fields: Iterable[BoundField], is_first: bool) -> bool:
-    """`fields|is_spare:forloop.first` tells whether a row comes after the first and holds nothing."""
+    """Return whether a form row is not the first and has neither values nor errors: `fields|is_spare:forloop.first`."""
     return not is_first and not any(field.value() or field.errors for field in fields)

@@ -1,4 +1,4 @@
-"""画面の部品: template tags of the staff pages. Load with `{% load ui %}`; each tag's docstring shows its use."""
+"""Template tags for the UI components of the staff pages. Load with `{% load ui %}`; each docstring shows the usage."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date, datetime
@@ -17,7 +17,7 @@ from nerima_core.common.countdown import Countdown
 
 register = template.Library()
 
-# The states of every document: kind of chip and icon. Colour never speaks alone.
+# Document state → (chip kind, icon). Each state has an icon, so that colour is never the only cue.
 STATE_LOOKS = {
     "draft": ("", "pen"),
     "awaiting_head": ("wait", "clock"),
@@ -42,9 +42,10 @@ NOTE_LOOKS = {"error": ("err", "ngc"), "warning": ("warn", "alert"), "success": 
 
 @register.filter
 def boxes_of(frame: Mapping[str, Any]) -> dict[str, Any]:
-    """`{% with boxes=list|boxes_of %}`: the boxes of a list that are in use, and the others, which are folded.
+    """Split a list page's filter drop-downs into those shown at once ("first") and the collapsed rest ("more").
 
-    A list without a search or a day also shows its first box.
+    A drop-down with a selected option is always shown. A list with no search field and no as-of date also shows its
+    first drop-down. Usage: `{% with boxes=list|boxes_of %}`.
     """
     boxes = frame.get("selects") or []
     more = [box for box in boxes if not any(chosen for *_, chosen in box["options"])]
@@ -56,9 +57,9 @@ def boxes_of(frame: Mapping[str, Any]) -> dict[str, Any]:
 @register.simple_tag
 @cache
 def icon(name: str, extra: str = "") -> SafeString:
-    """`{% icon "home" %}`: a symbol of templates/ui/icons.svg, without words of its own.
+    """Render a decorative icon from templates/ui/icons.svg: `{% icon "home" %}`.
 
-    `extra` are more classes: "ic-l" (20 px), "ic-xl" (32 px), "ok", "warn", "ng".
+    `extra` adds CSS classes: "ic-l" (20 px), "ic-xl" (32 px), "ok", "warn", "ng".
     """
     classes = f"ic {extra}".strip()
     return format_html('<svg class="{}" aria-hidden="true"><use href="#i-{}"/></svg>', classes, name)
@@ -66,8 +67,11 @@ def icon(name: str, extra: str = "") -> SafeString:
 
 @register.simple_tag
 def chip(words: str, kind: str = "", symbol: str = "") -> SafeString:
-    """`{% chip "審査中" "wait" "pen" %}`: a state. Kinds: "" at rest, wait, warn, ok, err."""
-    # Without a template of its own: a list draws one a row.
+    """Render a status badge with a label and an optional icon: `{% chip "審査中" "wait" "pen" %}`.
+
+    `kind` is "" (neutral), "wait", "warn", "ok" or "err".
+    """
+    # No template is used, for speed: a list renders a chip in every row.
     look = f"chip c-{kind}" if kind else "chip"
     return format_html('<span class="{}">{}{}</span>', look, icon(symbol) if symbol else "", words)
 
@@ -75,16 +79,16 @@ def chip(words: str, kind: str = "", symbol: str = "") -> SafeString:
 @register.simple_tag
 @cache
 def migrated_chip() -> SafeString:
-    """`{% migrated_chip %}`: 移行, on what came in from the old paper register."""
+    """Render the "migrated" (移行) badge, for an entry imported from the old paper register: `{% migrated_chip %}`."""
     return format_html('<span class="chip" title="{}">移行</span>', "従来の台帳から移行した登録です")
 
 
 @register.simple_tag
 @lru_cache(maxsize=256)
 def state_chip(state: str, words: str) -> SafeString:
-    """`{% state_chip proposal.status proposal.get_status_display %}`: the state of a document, always the same look.
+    """Render the badge for a document's status, with the colour and icon that `STATE_LOOKS` gives it.
 
-    KeyError for a state that is not in the list.
+    Usage: `{% state_chip proposal.status proposal.get_status_display %}`. Raises KeyError for an unknown state.
     """
     kind, symbol = STATE_LOOKS[state]
     return chip(words, kind, symbol)
@@ -92,8 +96,11 @@ def state_chip(state: str, words: str) -> SafeString:
 
 @register.simple_tag
 def pick(pk: int, words: str) -> SafeString:
-    """`{% pick version.pk version.name %}`: the cell with the box that chooses a row for the buttons above its list."""
-    # Without a template of its own, as the chips.
+    """Render the table cell whose checkbox selects a row for the list's bulk actions.
+
+    Usage: `{% pick version.pk version.name %}`.
+    """
+    # No template is used, for speed: a list renders this cell in every row.
     return SafeString(
         f'<td class="c pick"><input type="hidden" form="batch" name="shown" value="{pk:d}">'
         f'<input type="checkbox" form="batch" name="row" value="{pk:d}" aria-label="選択：{escape(str(words))}"'
@@ -103,9 +110,9 @@ def pick(pk: int, words: str) -> SafeString:
 
 @register.inclusion_tag("ui/_crumbs.html")
 def crumbs(*steps: str) -> dict[str, Any]:
-    """`{% crumbs "案件" list_url proposal.title %}`: the way to this page.
+    """Render the breadcrumbs: `{% crumbs "案件" list_url proposal.title %}`.
 
-    Label and address alternate; the last label, this page, has no address.
+    Labels and URLs alternate. The last label is the current page and has no URL.
     """
     *links, here = steps
     return {"links": list(zip(links[::2], links[1::2], strict=True)), "here": here}
@@ -113,10 +120,10 @@ def crumbs(*steps: str) -> dict[str, Any]:
 
 @register.inclusion_tag("ui/_due.html")
 def due(end: date | Countdown | int, today: date | None = None) -> dict[str, Any]:
-    """`{% due deadline %}`: the days left until a deadline, from today unless another day is given.
+    """Render the number of days left until a deadline, counted from `today`: `{% due deadline %}`.
 
-    A number is the days until an event, which takes place also on a closed day.
-    Red at 2 days or less and when late, yellow from 3 to 7, grey after that.
+    `today` defaults to the current date. An int is the number of days until an event, which takes place even on a
+    closed day. The colour is red at 2 days or fewer and when overdue, yellow from 3 to 7 days, and otherwise grey.
     """
     if isinstance(end, date):
         end = Countdown.to(end, today or timezone.localdate())
@@ -127,16 +134,20 @@ def due(end: date | Countdown | int, today: date | None = None) -> dict[str, Any
 
 @register.inclusion_tag("ui/_note.html")
 def note(words: str, kind: str = "info") -> dict[str, str]:
-    """`{% note "受理しました。" "success" %}`: a message about the page. Kinds: info, success, warning, error."""
+    """Render a message banner: `{% note "受理しました。" "success" %}`.
+
+    `kind` is "info", "success", "warning" or "error".
+    """
     look, symbol = NOTE_LOOKS.get(kind, ("", "info"))
     return {"words": words, "look": look, "icon": symbol, "role": "alert" if look == "err" else "status"}
 
 
 @register.inclusion_tag("ui/_error_summary.html")
 def error_summary(*given: Any) -> dict[str, Any]:
-    """`{% error_summary form %}` or `{% error_summary form formset %}`: what is wrong, with a link to each field.
+    """Render a summary of the errors of the given forms and formsets, with a link to each field.
 
-    Takes forms and formsets; shows nothing when they hold no error. It takes the focus when the page opens.
+    Usage: `{% error_summary form %}` or `{% error_summary form formset %}`. Nothing is rendered if there are no errors.
+    The summary takes the focus when the page opens.
     """
     lines: list[dict[str, str]] = []
     for form in _forms(given):
@@ -162,7 +173,10 @@ def _forms(given: Iterable[Any]) -> Iterable[forms.BaseForm]:
 
 
 def _lines(form: forms.BaseForm) -> list[dict[str, str]]:
-    """One line per message; those of hidden fields stand among the general ones, since no link can lead there."""
+    """Return one error-summary line (field id, label and message) for each of the form's errors.
+
+    A hidden field's errors are listed like non-field errors, because a link cannot lead to that field.
+    """
     lines = []
     for name, messages in form.errors.items():
         field = form[name] if name in form.fields else None
@@ -176,21 +190,21 @@ def _lines(form: forms.BaseForm) -> list[dict[str, str]]:
 
 @register.filter
 def kept_in(choice: Choice | str, url: str) -> str:
-    """`{{ list.columns|kept_in:filter.url }}`: an address of the same list, which keeps the columns chosen.
+    """Add the user's choice of columns to a link within the same list: `{{ list.columns|kept_in:filter.url }}`.
 
-    Other addresses, and those of a list without columns to choose, stay as they are.
+    A URL that does not start with "?" is returned unchanged, as is any URL if the list has no columns to choose.
     """
     return choice.kept_in(url) if isinstance(choice, Choice) and url.startswith("?") else url
 
 
 @register.filter
 def day_text(day: date | None) -> str:
-    """`{{ shell.today|day_text }}`: 令和4年1月12日（水）, for running text; empty for none."""
+    """Format a date for running text, as 令和4年1月12日（水）; "" for None. Usage: `{{ shell.today|day_text }}`."""
     return wareki.format_date(day, "weekday") if day else ""
 
 
 @register.filter
 def moment_text(when: datetime) -> str:
-    """`{{ entry.when|moment_text }}`: R3.12.14 11:03 in the ward's time zone, for dense columns."""
+    """Format a datetime in local time for narrow columns, as R3.12.14 11:03. Usage: `{{ entry.when|moment_text }}`."""
     local = timezone.localtime(when)
     return f"{wareki.format_date(local.date(), 'short')} {local.hour}:{local.minute:02}"

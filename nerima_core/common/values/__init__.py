@@ -1,7 +1,8 @@
-"""値の読み取り: dates, periods, counts, names and ticks as people write them, the same for forms and imports.
+"""Parsers for dates, periods, counts, names and checkboxes as people write them, shared by forms and imports.
 
-A reader returns a `Read`: the value, and the part of the text that the value does not hold. An import reports that
-part (`exchange.cells.used`); a form shows it or refuses it. What cannot be read at all is a ValueError in Japanese.
+A parser returns a `Read`: the value, and the part of the text that the value does not cover. An import reports that
+part (`exchange.cells.used`); a form shows it or rejects the input. Text that cannot be parsed at all raises ValueError
+with a Japanese message.
 """
 
 import re
@@ -11,19 +12,22 @@ _NOTE = re.compile(r"(?P<text>[^（(※]++)(?:[（(](?P<note>.*)[)）]|(?P<remar
 
 
 class Read[T](NamedTuple):
-    """`unused` is empty where the value says all that the text does."""
+    """A parsed value, with the part of the source text that it does not cover in `unused` (empty if there is none)."""
 
     value: T
     unused: str = ""
 
 
 def joined(*parts: str) -> str:
-    """Several unused parts as one."""
+    """Join the non-blank parts with 「、」, to combine several leftover texts into one `Read.unused`."""
     return "、".join(filter(None, map(str.strip, parts)))
 
 
 def without_note(text: str) -> Read[str]:
-    """「含む」 of 「含む（病歴）」 or 「含む ※病歴」."""
+    """Split a trailing bracketed or ※ note off the text, and return the note as `unused`.
+
+    「含む（病歴）」 and 「含む ※病歴」 both give the value 「含む」.
+    """
     found = _NOTE.fullmatch(text.strip()) if re.search("[（(※]", text) else None
     return (
         Read(found["text"].strip(), (found["note"] or found["remark"] or "").strip()) if found else Read(text.strip())
@@ -31,7 +35,7 @@ def without_note(text: str) -> Read[str]:
 
 
 def listed(text: str) -> list[str]:
-    """The items of a list, parted by commas and line breaks outside brackets."""
+    """Split the text into non-blank items at commas, semicolons and line breaks that are outside brackets."""
     items, depth = [""], 0
     for piece in re.split("([（()）、,，;；\n])", text):
         depth = max(0, depth + (piece in ("（", "(")) - (piece in ("）", ")")))

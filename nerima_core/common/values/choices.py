@@ -9,7 +9,10 @@ _LONGEST_CHOICE = 200  # characters
 
 
 def listed_choices(text: str, is_known: Callable[[str], bool] | None = None) -> list[str]:
-    """Split at the separators outside brackets. A known choice that holds one stays whole."""
+    """Split the text into choices at the separators outside brackets.
+
+    A choice that `is_known` accepts stays whole, even if it contains a separator.
+    """
     pieces = [piece for piece in _PIECES.split(text) if piece]
     items = [""]
     depth = 0
@@ -32,7 +35,7 @@ def listed_choices(text: str, is_known: Callable[[str], bool] | None = None) -> 
 
 
 def _known_length(pieces: Sequence[str], is_known: Callable[[str], bool]) -> int:
-    """Return how many of the first pieces make the longest known choice."""
+    """Return how many leading pieces make up the longest choice that `is_known` accepts; 0 if there is none."""
     words = ""
     longest = 0
     for length, piece in enumerate(pieces, start=1):

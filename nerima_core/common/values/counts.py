@@ -1,4 +1,7 @@
-"""Numbers and bands of counts. The caller says what is counted: `common.persons`, `incidents.cases.figures`."""
+"""Parses counts and ranges of counts in Japanese text.
+
+The callers, such as `common.persons` and `incidents.cases.figures`, interpret the unit.
+"""
 
 import re
 import unicodedata
@@ -21,7 +24,8 @@ _BAND = re.compile(
     rf"(?:(?(low)(?(to)|(?!)))(?P<high>{NUMBER})(?P<last_unit>{_UNIT}))?"
     r"(?:(?P<under>以下|以内|未満|まで)|(?P<roughly>程度|前後|ほど))?"
 )
-# Words and signs before a number that say how sure it is. Taken for what is counted, they would make it exact.
+# Words and signs before a number that mark it as an estimate or a bound. If they were mistaken for the name of what is
+# counted, the number would be read as exact.
 QUALIFIER = (
     "最[大小多少高低]で?も?|少なく[とて]も|すくなくとも|多く[とて]も?|せいぜい|推[定計]|概[算数]|概ね|おおむね|凡そ"
     "|おおよそ|ほぼ|だいたい|大体|ざっと|たぶん|多分|おそらく|恐らく|暫定|見込み?|想定|やく"
@@ -33,7 +37,10 @@ _IN_BRACKETS = re.compile(r"(?P<words>[^\d（()）]*)[（(](?P<count>[^（()）]
 
 
 class Band(NamedTuple):
-    """Both bounds are included, and None where there is none. `unit` is empty where none is written."""
+    """A range of counts, with its unit and whether it is approximate.
+
+    Both bounds are inclusive; None means unbounded. `unit` is empty if the text gives none.
+    """
 
     lowest: int | None
     highest: int | None
@@ -42,19 +49,22 @@ class Band(NamedTuple):
 
 
 def folded(text: str) -> str:
-    """As the patterns see it: half-width, without blanks."""
+    """Normalize the text with NFKC, so that digits and letters are half-width, and remove all whitespace."""
     return "".join(unicodedata.normalize("NFKC", text).split())
 
 
 def number_of(text: str) -> int:
-    """12000 of 「12,000」, 「1.2万」 or 「1万2千」: of what matches NUMBER."""
+    """Convert a text that matches `NUMBER` to an integer: 「12,000」, 「1.2万」 and 「1万2千」 all give 12000."""
     myriads, _, rest = text.replace(",", "").rpartition("万")
     thousands, _, rest = rest.rpartition("千")
     return int(Decimal(myriads or 0) * 10_000 + Decimal(thousands or 0) * 1_000 + Decimal(rest or 0))
 
 
 def band_of(text: str) -> Band | None:
-    """「1,234人」「約1万人」「900～1,100人」「100人以上1,000人未満」「千人以下」; None for any other text."""
+    """Parse a count or a range of counts into a `Band`; return None for any other text.
+
+    Examples: 「1,234人」「約1万人」「900～1,100人」「100人以上1,000人未満」「千人以下」.
+    """
     found = _BAND.fullmatch(_KANJI.sub(_in_figures, folded(text))) if len(text) < 100 else None
     if found is None or not (found["low"] or found["high"]):
         return None
@@ -64,7 +74,7 @@ def band_of(text: str) -> Band | None:
         return None
     low, high = (number_of(found[end]) if found[end] else None for end in ("low", "high"))
     if low and high and "万" in found["high"] and not (found["unit"] or found["over"]) and low * 10_000 <= high:
-        low *= 10_000  # 25～30万
+        low *= 10_000  # in 25～30万, the 万 applies to both ends
     if high is None and not (found["over"] or found["to"]):
         low, high = (None, low) if found["under"] else (low, low)
     elif high is None and found["under"]:
@@ -84,6 +94,9 @@ def _in_figures(found: re.Match[str]) -> str:
 
 
 def in_brackets(text: str) -> Read[str]:
-    """「2名分」 of 「氏名、住所（2名分）」; any other text as it is."""
+    """Extract a count that follows other words in brackets: 「氏名、住所（2名分）」 gives 「2名分」.
+
+    The words before the brackets are returned as `unused`. Any other text is returned unchanged.
+    """
     found = _IN_BRACKETS.fullmatch(text.strip())
     return Read(found["count"], found["words"].strip()) if found else Read(text)

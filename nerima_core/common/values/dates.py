@@ -1,4 +1,7 @@
-"""Dates and periods among other words. What a single date means is for `common.wareki` to say."""
+"""Extracts dates and periods from text that also contains times, remarks or other words.
+
+Parsing a single date is left to `common.wareki`.
+"""
 
 import re
 from contextlib import suppress
@@ -15,7 +18,7 @@ from nerima_core.common.values.counts import folded
 from nerima_core.common.wareki import BLANK, DateTextError, PartialDate, Precision
 from nerima_core.common.wareki.errors import AmbiguousError, NoSuchDayError, UnreadableError, YearMissingError
 
-LONGEST = 200  # characters; nothing longer is taken apart
+LONGEST = 200  # in characters; longer text is not split up
 NO_END = frozenset({
     "継続", "継続中", "以降継続", "以後継続", "以降", "なし", "無", "無し", "未定", "定めなし", "期限なし", "無期限",
     "現在", "現在に至る", "当分の間",
@@ -30,7 +33,7 @@ _WEEKDAY = r"[月火水木金土日](?:曜日?)?(?:・?祝日?)?"
 _YEAR = r"(?:令和|平成|昭和|[令平昭RHSＲＨＳ])?\s*(?:元|\d{1,4})\s*年?"
 _TIME_BEHIND = re.compile(rf"(?:(?<=[日)）])[\s、の]*|(?<=\d)(?:T|\s+|(?={_HALF})))({TIME.pattern})")
 _REMARK = re.compile(rf"(?<=.)(?:[（(](?!\s*(?:{_WEEKDAY}|{_YEAR}|[自至])\s*[)）])([^（()）]*)[)）]|(※.*))", re.S)
-_MIDNIGHT = re.compile(r"0?0:00(?::00(?:\.0+)?)?")  # as programs write a day
+_MIDNIGHT = re.compile(r"0?0:00(?::00(?:\.0+)?)?")  # software writes a plain date with this time
 _LABEL = r"[（(【]?(?:{})[)）】]?\s*[:：]?\s*"
 _FROM, _TO = (_LABEL.format(words) for words in ("自|開始日?|始期", "(?<!に)至|終了日?(?=[\\s:：)）】])|終期"))
 _BETWEEN = rf"\s*(?:(?:から|より)[\s、]*[{TILDES}]?|[{TILDES}→]|\s[{DASHES}]\s)\s*"
@@ -42,40 +45,49 @@ _MONTH_AND_DAY = re.compile(r"([0-9]{1,2})[./-]([0-9]{1,2})(\(.+\))?(?=\D*\Z)")
 _LENGTH = re.compile(r"([0-9]{1,2})(?:年間|([かヶカケ箇]月)間?)")
 _IN_FISCAL_YEAR = re.compile(r"(.+年度)の?([0-9]{1,2}月.*)")
 _GOES_ON = re.compile(r"\D*(?:更新|継続|延長|まで)\D*")
-_OVERDUE = 60  # days by which a deadline that is being entered may have passed
+_OVERDUE = 60  # a deadline that is being entered may be up to this many days in the past
 
 
 class DateDirection(StrEnum):
-    """Where the day of a field lies, seen from today. Today is on every side."""
+    """Where a field's date is expected to lie relative to today: past, future or either. Today always qualifies."""
 
     PAST = "past"
     FUTURE = "future"
-    DUE = "due"  # ahead, or a few weeks ago
+    DUE = "due"  # in the future, or overdue by a few weeks
     EITHER = "either"
 
 
 class Period(NamedTuple):
-    """Both ends are included. One that is not said is blank; the text of each can be read by itself."""
+    """A period of two partial dates, both inclusive.
+
+    An end that the source text omits is blank. Each date's text can be parsed on its own.
+    """
 
     start: PartialDate
     end: PartialDate
 
 
 class Around(NamedTuple):
-    """What lends its year to a date that has none: the nearest fitting day to `day`, on `side` of it."""
+    """A reference day for inferring the year of a date that has none.
+
+    The year is chosen so that the date is nearest to `day`, in the direction `side`.
+    """
 
     day: date
     side: DateDirection = DateDirection.EITHER
 
     @classmethod
     def fiscal_year(cls, year: int) -> Around:
-        """Within that 年度."""
+        """Return a reference that places dates without a year in the given fiscal year (年度)."""
         return cls(fiscal_year.first_day(year), DateDirection.FUTURE)
 
 
-@lru_cache(maxsize=1024)  # a file says the same few days again and again
+@lru_cache(maxsize=1024)  # a file repeats the same few dates many times
 def bare(text: str) -> Read[str]:
-    """A date or period without its times of day and remarks: 「R3.4.1 10:30（予定）」 is R3.4.1."""
+    """Strip times of day and remarks from a date or period text, and return them as `unused`.
+
+    「R3.4.1 10:30（予定）」 gives R3.4.1.
+    """
     unused: list[str] = []
 
     def take(found: re.Match[str]) -> str:
@@ -87,7 +99,10 @@ def bare(text: str) -> Read[str]:
 
 
 def read_date(text: str, around: Around | None = None, *, is_end: bool = False) -> Read[PartialDate]:
-    """One date. Of a period it is the start, or the end if `is_end`. Raises DateTextError."""
+    """Parse one date from the text. Given a period, return its start, or its end if `is_end`.
+
+    Raises DateTextError.
+    """
     try:
         return Read(date_of(text, around))
     except UnreadableError:
@@ -104,17 +119,18 @@ def read_date(text: str, around: Around | None = None, *, is_end: bool = False) 
 
 @lru_cache(maxsize=1024)
 def read_period(text: str, around: Around | None = None) -> Read[Period] | None:
-    """「R3.4.1～R4.3.31」「自…至…」「令和3年4月～9月」「H30.4.1から」; None for a text that is no period.
+    """Parse a period, or return None if the text is not a period.
 
-    Two cells are read as one text with a line break between them. The end takes what it leaves out from the start.
-    Raises DateTextError; which end comes first is not checked.
+    Examples: 「R3.4.1～R4.3.31」「自…至…」「令和3年4月～9月」「H30.4.1から」. Two cells can be passed as one text with
+    a line break between them. The end inherits any parts that it omits from the start. Raises DateTextError. The order
+    of start and end is not checked.
     """
     words, unused = bare(text)
     ends = split_period(words)
     if ends is None:
         return None
     head, tail = ends[0].strip(), _UNTIL.sub("", ends[1]).strip()
-    if re.search(r"年\s*\d+\Z", head):  # 令和3年5～6月
+    if re.search(r"年\s*\d+\Z", head):  # as in 令和3年5～6月
         head += "月"
     elif re.search(r"月\s*\d+\Z", head):
         head += "日"
@@ -127,7 +143,11 @@ def read_period(text: str, around: Around | None = None) -> Read[Period] | None:
 
 
 def no_end(text: str) -> str | None:
-    """None where the text may be an end. Else what it says beyond that there is none: 「毎年度更新」."""
+    """Recognize text that says a period has no end date; return None if the text may be an end date.
+
+    Otherwise return "" for a plain "no end", or the text itself if it says more, such as 「毎年度更新」 (renewed
+    yearly).
+    """
     if len(text) > LONGEST:
         return None
     words = _UNTIL.sub("", text).strip()
@@ -137,7 +157,10 @@ def no_end(text: str) -> str | None:
 
 
 def split_period(text: str) -> tuple[str, str] | None:
-    """The words of both ends, one of which may be empty; None for a text that is no period."""
+    """Split a period's text into the texts of its start and end, either of which may be empty.
+
+    Return None if the text is not a period.
+    """
     if len(text) > LONGEST:
         return None
     if found := _ENDS.fullmatch(text) or _ONE_END.fullmatch(text):
@@ -145,17 +168,20 @@ def split_period(text: str) -> tuple[str, str] | None:
         if head or "\n" not in tail:
             return head, tail
     parts = _DASH.split(text)
-    if len(parts) == 2 and re.search("[./．／月]|年度", parts[0]):  # 2021-05 is a month
+    if len(parts) == 2 and re.search("[./．／月]|年度", parts[0]):  # 2021-05 is a month, not a period
         return parts[0], parts[1]
     lines = [line for line in text.split("\n") if line.strip()]
-    # One date that is wrapped in a narrow cell has only one year.
+    # Two lines are a period only if each has a year: a single date that wraps in a narrow cell has just one.
     if len(lines) == 2 and all(re.search(r"年|\d[./．／-]\d+[./．／-]\d|\A\s*[RHSＲＨＳ]", line) for line in lines):
         return lines[0], lines[1]
     return None
 
 
 def date_of(text: str, around: Around | None = None) -> PartialDate:
-    """`wareki.parse`, and 「12/24」 or 「12月24日」 `around` a day. A year that was lent is written into the text."""
+    """Parse a date like `wareki.parse`, inferring a missing year (「12/24」, 「12月24日」) from `around`.
+
+    An inferred year is written into the result's text.
+    """
     try:
         return wareki.parse(text)
     except (YearMissingError, AmbiguousError, UnreadableError) as refusal:
@@ -163,7 +189,7 @@ def date_of(text: str, around: Around | None = None) -> PartialDate:
         if within := _IN_FISCAL_YEAR.fullmatch(words):
             year = wareki.parse(within[1]).start or date.min
             return _nearest(within[2], Around(year, DateDirection.FUTURE))
-        # 4.6 may be a year and month as well; 4/6 and 12.24 are not.
+        # 4.6 could also be a year and a month; 4/6 and 12.24 can only be a month and a day.
         if (two := _MONTH_AND_DAY.match(words)) and int(two[1]) <= 12 and ("/" in two[0] or int(two[2]) > 12):
             words = _MONTH_AND_DAY.sub(r"\1月\2日\3", words, count=1)
         if not re.match("[0-9]{1,2}月", words):
@@ -175,7 +201,10 @@ def date_of(text: str, around: Around | None = None) -> PartialDate:
 
 
 def _nearest(words: str, around: Around) -> PartialDate:
-    """A weekday is checked against the nearest day; it never picks another year."""
+    """Parse a date without a year, choosing the year that puts it nearest to `around`.
+
+    A weekday in the text is checked against that date, but never changes the choice of year.
+    """
     day, side = around
     day -= timedelta(days=_OVERDUE * (side == DateDirection.DUE))
     years = {DateDirection.PAST: (0, -1), DateDirection.EITHER: (-1, 1, 0)}.get(side, (0, 1))
@@ -190,7 +219,11 @@ def _nearest(words: str, around: Around) -> PartialDate:
 
 
 def end_after(start: PartialDate, text: str) -> PartialDate:
-    """The end of a period: 「9月」, 「20日」, 「3/31」, 「翌年3月31日」, 「年度末」, 「1年間」, or a whole date."""
+    """Parse the end of a period, taking whatever the text omits from `start`.
+
+    Examples: 「9月」, 「20日」, 「3/31」, 「翌年3月31日」, 「年度末」, a duration such as 「1年間」, or a complete
+    date.
+    """
     words, first = re.sub("^同[年月]", "", folded(text)), start.start
     if first is None:
         return wareki.parse(text)
@@ -200,7 +233,7 @@ def end_after(start: PartialDate, text: str) -> PartialDate:
     if is_day and (length := _LENGTH.fullmatch(words)):
         years, month = divmod(first.month - 1 + int(length[1]) * (1 if length[2] else 12), 12)
         last = date(first.year + years, month + 1, 1) + timedelta(days=first.day - 2)
-        # 民法第143条第2項: without a corresponding day, the period ends with the month.
+        # Civil Code (民法第143条第2項): if the last month has no corresponding day, the period ends with that month.
         return PartialDate.of(last - timedelta(days=last.day) if first.day > 1 and last.month != month + 1 else last)
     if re.fullmatch("[初上中下]旬|末日?", words):
         words = f"{first.month}月{words}"
@@ -208,7 +241,7 @@ def end_after(start: PartialDate, text: str) -> PartialDate:
         words += "日" if is_day else "月"
     elif is_day and _MONTH_AND_DAY.match(words):
         words = _MONTH_AND_DAY.sub(r"\1月\2日\3", words, count=1)
-    elif re.fullmatch(r"[0-9]{1,2}\.[0-9]{1,2}", words):  # H30.4～31.3
+    elif re.fullmatch(r"[0-9]{1,2}\.[0-9]{1,2}", words):  # as in H30.4～31.3
         words = words.replace(".", "年") + "月"
     said = re.match("(翌年?)?([0-9]{1,2})月", words)
     if said and (said[1] or int(said[2]) < first.month):
@@ -220,7 +253,10 @@ def end_after(start: PartialDate, text: str) -> PartialDate:
 
 
 def plain_text(day: PartialDate) -> str:
-    """In full and without the weekday."""
+    """Format a partial date in full Japanese era style, with its qualifier (such as ごろ).
+
+    An exact day is written without its weekday.
+    """
     words = wareki.format_date(day.start) if day.start and day.precision == Precision.DAY else day.display()
     return words + day.qualifier
 

@@ -1,4 +1,4 @@
-"""A name with its address, as a contract's parties are written into one cell."""
+"""Separates an organization's name from its address and other details, as they are written together in one cell."""
 
 import re
 from typing import NamedTuple
@@ -6,14 +6,16 @@ from typing import NamedTuple
 from nerima_core.common.text import DASHES
 from nerima_core.common.values import Read, joined
 
-LONGEST = 400  # characters; nothing longer is taken apart
+LONGEST = 400  # in characters; longer text is not split up
 _NUMERAL = r"[\d一二三四五六七八九十]"
 _POSTCODE = rf"〒\s*\d{{3}}[{DASHES}]?\d{{4}}|\d{{3}}[{DASHES}]\d{{4}}(?![{DASHES}\d])"
-# A prefecture or a town alone begins many names (東京都国民健康保険団体連合会), so it takes a house number.
+# Many names begin with a prefecture or town (東京都国民健康保険団体連合会), so an address must have a house number or a
+# postcode.
 _ADDRESS = re.compile(
     rf"(?:{_POSTCODE})|[^\s\d（(]{{1,12}}[市区町村郡][^\s（(]{{0,20}}?\s?(?:{_NUMERAL}+(?:丁目|番地)|\d+(?:番|[{DASHES}の]\d|\Z))"
 )
-# On a line of its own under a name, any house number will do (見本町21見本ビル), unless the line ends as a name does.
+# On its own line under a name, any house number marks an address (見本町21見本ビル), unless the line ends like an
+# organization's name.
 _ADDRESS_LINE = re.compile(
     r"[^\s\d（(]{1,12}[市区町村郡][^\d（(]{0,20}(?<!第)\d(?!.*(?:[会社園校所店団]|法人|組合|センター)\Z)"
 )
@@ -42,7 +44,8 @@ _OTHER = re.compile(
     r"|電話|TEL|ＴＥＬ|FAX|ＦＡＸ|℡|☎|法人番号|T?\d{13}",
     re.I,
 )
-# A title that touches the name. 見本協会長 is none: nothing tells where the name ends.
+# Matches an officer's title that follows the name without a space. 見本協会長 does not match, because nothing shows
+# where the name ends.
 _TOUCHING_TITLE = re.compile(rf"(?<=\S)(?<![副務表])(?=(?:{_OFFICERS}|(?<=[会社])会長)\s+\S)")
 _TITLE_WITHIN = re.compile(r"(?:長|知事|代表者?)\s+\S")
 _LEGAL_FORM = re.compile(r"(?:株式|有限|合同|合資|合名)会社|(?:[一-鿿]{0,8}|NPO|ＮＰＯ)法人")
@@ -51,16 +54,17 @@ _BUILDING = re.compile(r"ビル|タワー|会館|ハイツ|マンション|コ�
 
 
 class Party(NamedTuple):
-    """`address` is empty where the text has none."""
+    """The name and address of a party to a contract. `address` is empty if the source text has none."""
 
     name: str
     address: str = ""
 
 
 def read_party(text: str) -> Read[Party]:
-    """Name and address in either order, on two lines, in brackets or after a blank.
+    """Parse a party's name and address, written in either order, on two lines, in brackets or separated by a space.
 
-    A representative or a number is unused. Several lines of a name are joined, which `party_doubt` asks about.
+    A representative and a telephone or corporate number are returned as `unused`. A name on several lines is joined,
+    which `party_doubt` warns about.
     """
     parts = _parts(text)
     is_labelled = _LABEL.match(text.strip())
@@ -70,17 +74,17 @@ def read_party(text: str) -> Read[Party]:
 
 
 def without_contact(text: str) -> Read[str]:
-    """Return a name without the telephone numbers and mail addresses beside it, which are unused."""
+    """Remove telephone numbers and email addresses from a name, and return them as `unused`."""
     details = _CONTACT.findall(text) if len(text) <= LONGEST else []
     name = _CONTACT.sub("", text).strip(" \u3000\n、，,/／") if details else ""
     return Read(name, joined(*details)) if name else Read(text)
 
 
 def party_doubt(text: str) -> str:
-    """Return why a person must confirm the name that `read_party` gives; empty where it is sure."""
+    """Return a warning if the name that `read_party` extracts from `text` needs confirmation, and otherwise ""."""
     parts = _parts(text)
     name = read_party(text).value.name[:60]
-    # A legal form alone is no name, so it belongs to the line beside it.
+    # A legal form alone (株式会社) is not a name, so it belongs to the adjacent line.
     lines = [line for line in parts["name"] if line and not _LEGAL_FORM.fullmatch(line)]
     if len(lines) > 1:
         return f"「{name}」：複数の行をつないで、1つの名称として読みました。"
@@ -92,7 +96,10 @@ def party_doubt(text: str) -> str:
 
 
 def _parts(text: str) -> dict[str, list[str]]:
-    """`rest` has the lines that follow a name and its address, and are not known to be anything."""
+    """Split the text into pieces, and group them under "name", "address", "other" and "rest".
+
+    "other" has representatives and numbers. "rest" has unrecognized lines that follow a name and its address.
+    """
     parts: dict[str, list[str]] = {"name": [], "address": [], "other": [], "rest": []}
     if len(text) > LONGEST or not re.search(r"[\s（(〒、:：】〕］]", text):
         return parts
@@ -114,7 +121,7 @@ def _parts(text: str) -> dict[str, list[str]]:
 
 
 def _take_address_start(lines: list[str]) -> list[str]:
-    """Remove and return the prefecture or town that ends a name's lines, just before the rest of the address."""
+    """Remove a trailing prefecture or town from the name's `lines`, and return it as the start of the address."""
     taken: list[str] = []
     while len(lines) > 1 and _ADDRESS_START.fullmatch(lines[-1]):
         taken.insert(0, lines.pop())
@@ -146,7 +153,7 @@ def _kind(text: str) -> str:
 
 
 def _pieces(line: str) -> list[str]:
-    """A line, parted at each blank or comma before which it changes from one kind to another."""
+    """Split a line at each space or comma where it changes between name, address and other details."""
     pieces: list[str] = []
     start = 0
     for gap in re.finditer(r"[\s、，]+", line):

@@ -1,4 +1,4 @@
-"""Tick boxes in a text: 「■本人　■本人以外（□他の実施機関　■他の官公庁）」."""
+"""Parses checkboxes that are written as characters, as in 「■本人　■本人以外（□他の実施機関　■他の官公庁）」."""
 
 import re
 from dataclasses import dataclass, field
@@ -8,9 +8,9 @@ from nerima_core.common.values import Read, joined
 
 TICKED, UNTICKED = "■☑☒✓✔✅▣🗹🗷⊠◼", "□☐◻▢❏❑⬜"
 _BOXES = TICKED + UNTICKED
-_CIRCLE = "\u20dd"  # behind a character that is circled
+_CIRCLE = "\u20dd"  # combining circle, which follows the circled character
 _ANY = re.compile(f"[{_BOXES}{_CIRCLE}㊒●◉]|[（(\\[［【][\\s○〇◯レxX][)）\\]］】]")
-# A tick typed beside its box. レ also begins words, so it counts only where no katakana follows.
+# Matches a tick that is written beside its box. レ can also begin a word, so it counts only if no katakana follows.
 _OVERTYPED = re.compile(f"[{UNTICKED}](?:[✓✔]|[レﾚ](?![ァ-ヶーｦ-ﾟ]))|(?<![^\\s（(])[✓✔レﾚ][{UNTICKED}]")
 _IN_BRACKETS = re.compile(r"(?<![^\s、])[（(\[［【](?:([○〇◯レxX✓✔])|\s+)[)）\]］】](?=\s*\w)")
 _ONE_FORM = str.maketrans(dict.fromkeys(TICKED, "■") | dict.fromkeys(UNTICKED, "□") | {"\ufe0f": "", "\ufe0e": ""})
@@ -25,7 +25,7 @@ _AROUND = " \u3000\t\n、,，・／/：:→"
 
 @dataclass
 class TickBox:
-    """A box with its words, and the boxes in brackets behind it or indented under it."""
+    """A checkbox in a text, with its label and its nested checkboxes (in brackets after it, or indented below it)."""
 
     is_ticked: bool
     words: str = ""
@@ -33,12 +33,12 @@ class TickBox:
 
     @property
     def label(self) -> str:
-        """Without brackets that nobody filled in."""
+        """The checkbox's label, without empty brackets and surrounding separators."""
         return re.sub(r"[（(]\s*[)）]", "", self.words).strip(_AROUND)
 
     @property
     def is_chosen(self) -> bool:
-        """A tick within a box chooses it too."""
+        """Whether this checkbox, or any checkbox nested in it, is ticked."""
         return self.is_ticked or any(box.is_chosen for box in self.within)
 
     def __str__(self) -> str:
@@ -47,11 +47,11 @@ class TickBox:
 
 
 def marked(text: str) -> str:
-    """The text with ■ and □ before the words, for every kind of box; empty if it has none."""
+    """Normalize every style of checkbox in the text to ■ or □ before its label; return "" if there are none."""
     if len(text) > MAX_TEXT or not _ANY.search(text):
         return ""
     text = text.strip().replace("㊒", f"有{_CIRCLE}")
-    if _CIRCLE in text:  # a circled number chooses the words behind it
+    if _CIRCLE in text:  # a circled number selects the label after it
         text = re.sub(rf"(?<![^\s・／/、])\d({_CIRCLE}?)[.．\s]+(?=[^\d\s])", r"\1", text)
     if _CIRCLE in text and len(words := re.split(r"[\s・／/、]+", text)) > 1:
         return " ".join(("■" if _CIRCLE in word else "□") + word.replace(_CIRCLE, "") for word in words)
@@ -62,10 +62,10 @@ def marked(text: str) -> str:
         and re.search(r"(?<!\S)○(?=[^●○])", text)
         and "\n" not in text
     ):
-        text = re.sub(r"(?<!\S)[●◉○]", lambda found: "□" if found[0] == "○" else "■", text)  # option buttons
+        text = re.sub(r"(?<!\S)[●◉○]", lambda found: "□" if found[0] == "○" else "■", text)  # radio buttons
     text = _OVERTYPED.sub("■", text).translate(_ONE_FORM)
     text = _boxes_first(text) if _are_behind(text) else "\n".join(map(_line_with_boxes_first, text.split("\n")))
-    text = re.sub(r"([■□])\s*\n\s*(?=[^■□\s])", r"\1", text)  # a box and its words in two cells
+    text = re.sub(r"([■□])\s*\n\s*(?=[^■□\s])", r"\1", text)  # a box and its label were in separate cells
     return text if "■" in text or "□" in text else ""
 
 
@@ -79,15 +79,19 @@ def _boxes_first(text: str) -> str:
 
 
 def _line_with_boxes_first(line: str) -> str:
-    """The lines of one cell may have their boxes on different sides. A caption stays in front."""
+    """Move the line's checkboxes in front of their labels if they come after them. A leading caption stays first.
+
+    This works line by line, because the lines of one cell may have their boxes on different sides.
+    """
     caption, rest = _CAPTION.match(line).groups("")  # type: ignore[union-attr]
     return caption + _boxes_first(rest) if _are_behind(rest) else line
 
 
 def read_ticks(text: str) -> Read[list[str]] | None:
-    """What is chosen, each with what is chosen within it: 本人以外（他の官公庁）. None for a text without boxes.
+    """Return the labels of the ticked checkboxes, or None if the text has no checkboxes.
 
-    Words before the first box are unused. Those of an unticked box are not: the form printed them.
+    Ticked nested options follow in brackets: 本人以外（他の官公庁）. Text before the first checkbox is returned as
+    `unused`. The labels of unticked checkboxes are not, because they were preprinted on the form.
     """
     if not (text := marked(text)):
         return None
@@ -111,11 +115,16 @@ def read_ticks(text: str) -> Read[list[str]] | None:
 
 
 def without_unticked(text: str) -> str:
-    """Free text as far as it is ticked, captions and lines kept. Lines that all begin with one box may be bullets."""
+    """Remove the unticked options and the checkbox signs from free text, keeping captions and line breaks.
+
+    If nothing is ticked and there is at most one box per line, the text is returned unchanged, because the boxes may be
+    bullets.
+    """
     boxes = marked(text)
     if "□" not in boxes or ("■" not in boxes and not (boxes[0] == "□" and boxes.count("□") > boxes.count("\n") + 1)):
         return text
-    left = re.sub(r"□(?=[^■□\n（(]*[（(][^）)]*■)", "■", boxes)  # as Box.is_chosen
+    # a ticked nested box selects its parent, as in `TickBox.is_chosen`
+    left = re.sub(r"□(?=[^■□\n（(]*[（(][^）)]*■)", "■", boxes)
     left = re.sub(r"□[^■□\n（()）]*?(?:[（(][^■）)]*[)）]|(?=[■□\n（()）]|\s*【|\s+[^\s■□]+[:：]|\Z))", "", left)
     left = re.sub(r"(?:[^\S\n]|[、,・])*■\s*", "、", re.sub(r"[（(]\s*[)）]", "", left))
     left = re.sub(r"(?m)(^|[（(：:、】])、|(?:[^\S\n]|、)+(?=$|[）)【])", r"\1", left)

@@ -1,4 +1,4 @@
-"""和暦: dates as the ward writes them, read and written."""
+"""Parses and formats Japanese era dates (和暦)."""
 
 from datetime import date
 
@@ -27,17 +27,18 @@ __all__ = [
 
 
 def parse(text: str, after: date | PartialDate | None = None) -> PartialDate:
-    """日付の文字列を読む: what a typed or printed date text means; the text itself is kept exactly.
+    """Parse a Japanese or western date text into a `PartialDate`, which keeps the original text unchanged.
 
-    Reads 和暦 in full and short (令和4年6月1日, 令4.6.1, R4/6/1, R040601, 元年, ㋿), western (2022/6/1, 20220601) and
-    both (2021年（令和3年）12月3日), down to a day, a third of a month (初旬 = 1–10), a month's end, a month, a year or
-    a 年度; 以降継続 (no end); a weekday in brackets, which must be right; and a template not filled in (a blank).
+    Accepts era dates, long or short (令和4年6月1日, 令4.6.1, R4/6/1, R040601, 元年, ㋿), western dates (2022/6/1,
+    20220601) and both together (2021年（令和3年）12月3日). The precision may be a day, a third of a month (初旬 =
+    1–10), a month's end, a month, a year or a fiscal year (年度). 以降継続 means no end. A weekday in brackets must be
+    correct. An unfilled template gives a blank date.
 
-    `after` is the date written before this one: it lends its year (8月), its year and month (18日), or its era
-    (【3年5月】, ２４年度). A year with no era and no `after` is of the newest era: 4.6.1 is 令和4年6月1日.
+    `after` is the preceding date in the document. It supplies a missing year (8月), year and month (18日), or era
+    (【3年5月】, ２４年度). Without `after`, a year with no era is in the newest era: 4.6.1 is 令和4年6月1日.
 
-    A month, third or year named by its era has only the days of that era: 昭和64年 ends on January 7.
-    Raises a DateTextError (a ValueError) whose text is Japanese and names the fault.
+    A month, third or year that names its era covers only the days of that era: 昭和64年 ends on January 7.
+    Raises DateTextError (a ValueError) with a Japanese message that says what is wrong.
     """
     if is_template(squeeze(text)):
         return PartialDate(None, None, Precision.BLANK, text)

@@ -1,4 +1,4 @@
-"""元号のない年: what a text with the year of an era, but without the era, may mean."""
+"""Lists the possible meanings of a date that has an era year but does not name the era (元号)."""
 
 from dataclasses import replace
 
@@ -8,13 +8,13 @@ from nerima_core.common.wareki.parser import is_template, read, squeeze
 from nerima_core.common.wareki.partial import PartialDate, Precision
 from nerima_core.common.wareki.resolution import resolve
 
-_ASKED = ERAS[:1:-1]  # 令和, 平成, 昭和: the older ones are never left out on paper
+_ASKED = ERAS[:1:-1]  # 令和, 平成, 昭和; documents never omit the name of an older era
 
 
 def readings_without_era(text: str) -> list[PartialDate]:
-    """The dates that 「3年4月1日」 may mean, newest era first; none for a text that says its era or western year.
+    """Return the dates that a text without an era, such as 「3年4月1日」, may mean, newest era first.
 
-    DateTextError when the text is no date.
+    Return [] if the text names its era or a western year, or has no year. Raises DateTextError if it is not a date.
     """
     if is_template(squeeze(text)):
         return []

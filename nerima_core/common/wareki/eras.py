@@ -1,8 +1,8 @@
-"""元号の表: which era a day belongs to.
+"""The table of Japanese eras (元号), with look-ups by name, date and fiscal year.
 
-Own code, because it is a table of five rows. The packages that carry it (japanera, jeraconv and the like) convert a day
-of a known era into a date; none refuses a day outside its era, none knows 年度, 初旬 or a blank template, and that is
-where the work lies.
+No library is used, because the table has only five rows. Packages such as japanera and jeraconv convert a day of a
+known era into a date, but none rejects a day outside its era or handles fiscal years (年度), thirds of a month (初旬)
+or blank templates, which is most of the work.
 """
 
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ FIRST_DAY = date(1873, 1, 1)
 
 @dataclass(frozen=True)
 class Era:
-    """元号: its names, its first and last day (both inclusive), and the western year before its year 1."""
+    """A Japanese era (元号): its names, its first and last day (both inclusive), and the western year before year 1."""
 
     name: str
     letter: str
@@ -23,16 +23,17 @@ class Era:
     year_zero: int
 
     def year_of(self, western: int) -> int:
-        """The era's year for a western year: 令和, 2022 -> 4."""
+        """Convert a western year to the year of this era: in 令和, 2022 gives 4."""
         return western - self.year_zero
 
     def western(self, year: int) -> int:
-        """The western year for a year of the era: 令和, 4 -> 2022."""
+        """Convert a year of this era to the western year: in 令和, 4 gives 2022."""
         return self.year_zero + year
 
 
-# First days: 令和 平成31年政令第143号, 平成 昭和64年政令第1号, 昭和 and 大正 the 改元詔書 of the day itself.
-# The day of the change belongs to the new era, but for 平成 and 令和, which begin on the day after.
+# Sources of the first days: 平成31年政令第143号 for 令和, 昭和64年政令第1号 for 平成, and the imperial rescript
+# (改元詔書) of the day itself for 昭和 and 大正.
+# The day of the change belongs to the new era, except for 平成 and 令和, which begin on the following day.
 ERAS = (
     Era("明治", "M", FIRST_DAY, date(1912, 7, 29), 1867),
     Era("大正", "T", date(1912, 7, 30), date(1926, 12, 24), 1911),
@@ -47,12 +48,12 @@ _BY_NAME = {name: era for era in ERAS for name in (era.name, era.name[0], era.le
 
 
 def era_named(name: str) -> Era:
-    """The era for 令和, 令 or R (upper case); KeyError for anything else."""
+    """Return the era with this name or abbreviation: 令和, 令 or R (upper case). Raises KeyError for any other."""
     return _BY_NAME[name]
 
 
 def era_of(day: date) -> Era:
-    """The era of a day; ValueError before 1873."""
+    """Return the Japanese era that contains `day`. Raises ValueError for a day before 1873."""
     for era in ERAS:
         if era.first <= day <= era.last:
             return era
@@ -60,17 +61,20 @@ def era_of(day: date) -> Era:
 
 
 def era_of_fiscal_year(year: int) -> Era:
-    """年度の元号: the era on the last day of the calendar year, so 2019 is 令和元年度 and 1988 昭和63年度."""
+    """Return the era that names a fiscal year (年度), which is the era on December 31 of that year.
+
+    So 2019 is 令和元年度, and 1988 is 昭和63年度.
+    """
     return era_of(max(date(year, 12, 31), FIRST_DAY))
 
 
 def fiscal_year_days(year: int) -> tuple[date, date]:
-    """年度の初日と末日: April 1 and the March 31 after it."""
+    """Return the first and last day of a fiscal year (年度): April 1 and the following March 31."""
     return date(year, 4, 1), date(year + 1, 3, 31)
 
 
 def year_text(year: int) -> str:
-    """元年 for year 1, else the figure; without 「年」."""
+    """Return an era year's number as text, with 元 for year 1. The suffix 年 is not included."""
     return "元" if year == 1 else str(year)
 
 

@@ -1,24 +1,21 @@
-"""和暦の誤り: each has a Japanese message that names the fault. A fault that a caller handles has its own class."""
+"""Exceptions for invalid date texts, each with a Japanese message. An error that callers handle has its own class."""
 
 
 class DateTextError(ValueError):
-    """日付の誤り: a text that is not taken as a date.
-
-    `str(error)` is the message for the person who typed.
-    """
+    """Raised when a text is not a valid date. `str(error)` is the message for the user."""
 
 
 class UnreadableError(DateTextError):
-    """読めない: no known form."""
+    """Raised when a text matches no known date format."""
 
 
 class AmbiguousError(DateTextError):
-    """二通りに読める: 「4.6」 is 令和4年6月 or 4月6日."""
+    """Raised when a date text can be read in two ways: 「4.6」 may be 令和4年6月 or 4月6日."""
 
 
 class YearMissingError(DateTextError):
-    """年がない: 「8月」 with nothing before it that could lend its year."""
+    """Raised when a date such as 「8月」 has no year, and there is no preceding date to supply one."""
 
 
 class NoSuchDayError(DateTextError):
-    """ない日: 令和4年2月30日, 13月."""
+    """Raised for a date that does not exist, such as February 30 or month 13."""

@@ -1,4 +1,4 @@
-"""日付の書式: a whole day in the spellings that the ward prints."""
+"""Formats a date in the Japanese era styles that the municipality uses."""
 
 from collections.abc import Callable
 from datetime import date
@@ -31,19 +31,19 @@ STYLES: dict[str, Callable[[date], str]] = {
 
 
 def format_date(day: date, style: str = "long") -> str:
-    """A day as the ward writes it. Styles, for 2022-01-24:
+    """Format a date in a Japanese era style. For 2022-01-24, the styles give:
 
-    - ``long``     令和4年1月24日 (papers, sheets; year 1 is 元年)
-    - ``wide``     令和４年１月２４日 (papers of 2013)
-    - ``short``    R4.1.24 (dense columns; year 1 is R1)
+    - ``long``     令和4年1月24日 (documents and sheets; year 1 is 元年)
+    - ``wide``     令和４年１月２４日 (documents of 2013)
+    - ``short``    R4.1.24 (narrow columns; year 1 is R1)
     - ``dual``     2022年（令和4年）1月24日 (press releases)
     - ``weekday``  令和4年1月24日（月） (running text on screen)
 
-    KeyError for another style, ValueError for a day before 1873.
+    Raises KeyError for another style, and ValueError for a day before 1873.
     """
     return STYLES[style](day)
 
 
 def month_day(day: date) -> str:
-    """A day where its year is plain: 12月29日（水）."""
+    """Format a date as month, day and weekday, without the year: 12月29日（水）."""
     return f"{day.month}月{day.day}日（{WEEKDAYS[day.weekday()]}）"

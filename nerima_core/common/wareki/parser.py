@@ -1,4 +1,4 @@
-"""日付の読み取り: from a text to its parts, without asking yet whether such a day exists."""
+"""Splits a date text into its parts (era, year, month, day), without checking that such a day exists."""
 
 import re
 import unicodedata
@@ -14,9 +14,9 @@ _YEAR_FORMS = (
     rf"(?P<western>[0-9]{{4}})年(?:\({_ERA}(?P<year>元|[0-9]{{1,4}})年\))?",  # 2021年, 2021年（令和3年）
     rf"{_ERA}(?P<year>元|[0-9]{{1,2}})\((?P<western>[0-9]{{4}})\)年",  # 令和3（2021）年
     rf"(?P<western>[0-9]{{4}})\({_ERA}(?P<year>元|[0-9]{{1,2}})\)年",  # 2021（令和3）年
-    r"(?P<year>元|[0-9]{1,2})年",  # 3年: the era is understood
+    r"(?P<year>元|[0-9]{1,2})年",  # 3年: the era is implied
 )
-# A figure may be missing before 月 or 日: that is a template filled in part (平成12年4月　日).
+# The number before 月 or 日 may be missing, in a partly filled template (平成12年4月　日).
 _MONTH_AND_DAY = r"(?:(?P<month>[0-9]{1,2})?月(?:(?P<day>[0-9]{1,2})?日|(?P<part>末日?|[初上中下]旬))?)?"
 _SEPARATED = r"(?P<sep>[./-])(?P<month>[0-9]{1,2})(?:(?P=sep)(?P<day>[0-9]{1,2})|(?P<part>末日?|[初上中下]旬))?"
 _FORMS = tuple(
@@ -24,8 +24,8 @@ _FORMS = tuple(
     for form in (
         *(year + _MONTH_AND_DAY for year in _YEAR_FORMS),
         rf"(?:{_ERA}(?P<fiscal>元|[0-9]{{1,4}})|(?P<western>[0-9]{{4}})|(?P<fiscal2>元|[0-9]{{1,2}}))年度",
-        r"(?P<month>[0-9]{1,2})月(?:(?P<day>[0-9]{1,2})?日|(?P<part>末日?|[初上中下]旬))?",  # 8月: of a year understood
-        r"(?P<day>[0-9]{1,2})日",  # 18日: year and month are understood
+        r"(?P<month>[0-9]{1,2})月(?:(?P<day>[0-9]{1,2})?日|(?P<part>末日?|[初上中下]旬))?",  # 8月: the year is implied
+        r"(?P<day>[0-9]{1,2})日",  # 18日: the year and month are implied
         rf"{_ERA}(?P<year>元|[0-9]{{1,4}}){_SEPARATED}",  # R4.6.1
         rf"(?P<western>[0-9]{{4}}){_SEPARATED}",  # 2022/6/1
         r"(?P<year>元|[0-9]{1,2})(?P<sep>[./-])(?P<month>[0-9]{1,2})(?P=sep)(?P<day>[0-9]{1,2})",  # 4.6.1
@@ -39,7 +39,7 @@ _TAIL = re.compile(
     r"(?:\((?P<weekday>[月火水木金土日])(?:曜日?)?(?:・?祝日?)?\))?"
     r"(?:(?P<open>以降(?:継続)?)|現在|時点|付け?|頃|ごろ|予定)?"
 )
-# What is printed before anybody writes: 令和　年　月　日, 年　月, 年　月　日から, 年　月　日以降継続, or nothing.
+# Matches an unfilled date template: 令和　年　月　日, 年　月, 年　月　日から, 年　月　日以降継続, or an empty text.
 _TEMPLATE = re.compile(rf"(?:(?:{'|'.join(era.name for era in ERAS)})?年)?(?:月日?)?(?:から|まで|以降継続)?")
 _BRACKETED = re.compile(r"[【〔\[(](?P<inside>.*)[】〕\])]")
 _TWO_FIGURES = re.compile(r"(?P<first>[0-9]{1,2})[./-](?P<second>[0-9]{1,2})")
@@ -47,23 +47,24 @@ _TWO_FIGURES = re.compile(r"(?P<first>[0-9]{1,2})[./-](?P<second>[0-9]{1,2})")
 
 @dataclass(frozen=True)
 class Parts:
-    """日付の部品: the figures of a date text; what the text does not say is None (or False)."""
+    """The components of a date text, such as era, year, month and day. Those that it omits are None or False."""
 
     era: Era | None = None
-    year: int | None = None  # of the era; 元 = 1
+    year: int | None = None  # year of the era; 元 = 1
     western: int | None = None
     month: int | None = None
     day: int | None = None
-    part: str | None = None  # 末, 初旬 …
+    part: str | None = None  # part of the month: 末, 初旬 …
     weekday: str | None = None
     fiscal: bool = False
     is_open: bool = False
 
 
 def squeeze(text: str) -> str:
-    """The text as the patterns see it: NFKC (㋿, full width), capitals, one kind of dash, no blank, no outer bracket.
+    """Normalize a date text for pattern matching: NFKC, upper case, one kind of dash, no spaces, no outer brackets.
 
-    Blanks go because papers space letters (平 成 25年, 2 5 日); format characters come with pasted cells.
+    NFKC handles ㋿ and full-width characters. Spaces are removed because documents space out letters (平 成 25年, 2 5
+    日), and Unicode format characters because they come with pasted cells.
     """
     folded = fold_dashes(unicodedata.normalize("NFKC", text)).upper()
     bare = "".join(c for c in folded if not c.isspace() and unicodedata.category(c) != "Cf")
@@ -72,12 +73,15 @@ def squeeze(text: str) -> str:
 
 
 def is_template(squeezed: str) -> bool:
-    """Whether nothing is filled in: an empty text, or a printed template without a figure."""
+    """Return whether a normalized date text is empty or an unfilled template, such as 令和年月日."""
     return _TEMPLATE.fullmatch(squeezed) is not None
 
 
 def read(text: str) -> Parts:
-    """The parts of a date text (never a template); UnreadableError or AmbiguousError when no single form fits."""
+    """Split a date text into its `Parts`. The text must not be an unfilled template.
+
+    Raises UnreadableError if no format matches, or AmbiguousError if the text can be read in two ways.
+    """
     tail = _TAIL.fullmatch(squeeze(text))
     found = tail and _first_form(tail["core"])
     if not tail or not found:
@@ -99,7 +103,7 @@ def read(text: str) -> Parts:
 def _first_form(core: str) -> dict[str, str | None] | None:
     for form in _FORMS:
         if match := form.fullmatch(core):
-            # A month left out before a written day is no date (令和4年　月5日).
+            # A text that has a day but leaves the month blank (令和4年　月5日) is not a date.
             return None if match.groupdict().get("day") and "年月" in core else match.groupdict()
     return None
 

@@ -1,4 +1,4 @@
-"""部分日付: a date as far as the paper gives it, with the paper's own spelling."""
+"""Defines `PartialDate` (部分日付): a date that may be known only to the month or year, with its original text."""
 
 import re
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from nerima_core.common.wareki.formats import format_date
 
 
 class Precision(TextChoices):
-    """精度: how much of the date is known; the label is what the field's echo shows beside it."""
+    """How precisely a partial date is known. The label is shown beside the date that a form field echoes back."""
 
     DAY = "day", "日まで"
     THIRD = "third", "旬まで"
@@ -29,17 +29,18 @@ _DAY = r"(?:[0-9]{4}-[0-9]{2}-[0-9]{2})?"
 _SERIAL = re.compile(
     rf"(?P<start>{_DAY})/(?P<end>{_DAY})/(?P<precision>[a-z_]+)(?:-(?P<basis>[a-z_]+))?/(?P<text>.*)", re.S
 )
-# Of the words that `reading` lets follow a date, those that say how it is meant.
+# Matches those words after a date that qualify its meaning ("as of", "about", "planned").
 _QUALIFIER = re.compile(r"(現在|時点|頃|ごろ|予定)[\s)）\]］】]*\Z")
 
 
 @dataclass(frozen=True)
 class PartialDate:
-    """部分日付: first and last day (both inclusive; None = none), precision, and the text exactly as typed.
+    """A date of limited precision (部分日付): its first and last day, its precision, and the text exactly as entered.
 
-    以降継続 has a start, no end, the precision `open`, and in `basis` the precision of its start; everywhere else
-    `basis` equals `precision`. A blank has neither start nor end, and keeps its template as text
-    (「令和　年　月　日」). True unless blank; `str()` is the text.
+    `start` and `end` are inclusive, and None where there is none. An open-ended date (以降継続) has a start, no end,
+    the precision `open`, and the precision of its start in `basis`; otherwise `basis` equals `precision`. A blank date
+    has neither start nor end, and keeps its template as text (「令和　年　月　日」). An instance is true unless blank,
+    and `str()` gives the text.
     """
 
     start: date | None
@@ -72,23 +73,26 @@ class PartialDate:
 
     @property
     def is_blank(self) -> bool:
-        """Whether nothing was filled in."""
+        """Whether this is a blank date, in which nothing was filled in."""
         return self.precision == Precision.BLANK
 
     @property
     def is_open(self) -> bool:
-        """Whether it goes on without an end (以降継続)."""
+        """Whether the date is open-ended (以降継続): it has a start but no end."""
         return self.precision == Precision.OPEN
 
     @classmethod
     def of(cls, day: date, style: str = "long") -> Self:
-        """A whole day; its text is written by `format_date` in `style`."""
+        """Create a partial date for exactly one day, with its text formatted by `format_date` in `style`."""
         return cls(day, day, Precision.DAY, format_date(day, style))
 
     @classmethod
-    @lru_cache(maxsize=1024)  # most rows of a table hold the blank one
+    @lru_cache(maxsize=1024)  # most rows of a table contain the blank date
     def deserialise(cls, serial: str) -> Self:
-        """The value of a column text `START/END/PRECISION/original`; ValueError for anything else."""
+        """Parse the database text `START/END/PRECISION/original` into a partial date.
+
+        Raises ValueError if malformed.
+        """
         match = _SERIAL.fullmatch(serial)
         if not match:
             raise ValueError(f"not START/END/PRECISION/original: {serial!r}")
@@ -97,10 +101,11 @@ class PartialDate:
         return cls(start, end, Precision(match["precision"]), match["text"], basis)
 
     def serialise(self) -> str:
-        """The column text `START/END/PRECISION/original`.
+        """Return the text that is stored in the database: `START/END/PRECISION/original`.
 
-        Days are ISO, a missing one is empty; the precision of an 以降継続 that starts with less than a day is followed
-        by that of its start (`open-month`). The original comes last because it may hold any character.
+        Days are in ISO format, and a missing day is empty. If an open-ended date (以降継続) has a start that is less
+        precise than a day, that precision is appended (`open-month`). The original text comes last because it may
+        contain any character.
         """
         kind = self.precision.value
         if self.basis != self._usual_basis():
@@ -109,20 +114,21 @@ class PartialDate:
 
     @property
     def qualifier(self) -> str:
-        """「ごろ」「予定」…: what the text adds to the date and its days do not say; usually empty."""
+        """The word that qualifies the date in its original text, such as ごろ (about) or 予定 (planned); usually ""."""
         found = _QUALIFIER.search(self.text)
         return found[1] if found and not self.is_blank else ""
 
     def told(self) -> str:
-        """`display` with what the text says more: 昭和60年ごろ, 令和9年4月1日（木）予定."""
+        """Return the date in canonical era style, followed by its qualifier: 昭和60年ごろ, 令和9年4月1日（木）予定."""
         return self.display() + self.qualifier
 
     def display(self, dense: bool = False) -> str:
-        """理解した内容: what was understood, in canonical 和暦; empty for a blank.
+        """Return the date in canonical Japanese era style, however it was entered; "" for a blank date.
 
-        令和4年6月1日（水）, 令和4年6月, 令和6年1月上旬, 平成25年1月末, 令和3年度, 令和4年, 令和3年4月1日（木）以降継続.
-        Dense: R4.6.1, R4.6, R6.1上旬, H25.1末, R3年度, R4, R3.4.1以降継続. A month or year that lies in two eras (typed
-        in western years) stays western: 1989年1月.
+        Examples: 令和4年6月1日（水）, 令和4年6月, 令和6年1月上旬, 平成25年1月末, 令和3年度, 令和4年,
+        令和3年4月1日（木）以降継続.
+        With `dense`: R4.6.1, R4.6, R6.1上旬, H25.1末, R3年度, R4, R3.4.1以降継続. A month or year that spans two eras
+        (entered with a western year) stays western: 1989年1月.
         """
         if self.start is None:
             return ""
@@ -134,12 +140,15 @@ BLANK = PartialDate(None, None, Precision.BLANK, "")
 
 
 def blank() -> PartialDate:
-    """The date nobody has filled in; the default of every partial date column."""
+    """Return the blank partial date, which is the default of every partial date field."""
     return BLANK
 
 
 def _year(start: date, end: date | None, long: bool) -> str:
-    """令和4年 or R4; the western year when start and end are not of one era."""
+    """Format the year as 令和4年, or R4 unless `long`.
+
+    Use the western year if `start` and `end` are in different eras.
+    """
     era = era_of(start)
     if end and era_of(end) != era:
         return f"{start.year}年" if long else str(start.year)

@@ -1,4 +1,4 @@
-"""日付の確定: from the parts of a text to first and last day, refusing what never was."""
+"""Turns the parts of a date text into a first and a last day, and rejects dates that do not exist."""
 
 from calendar import monthrange
 from dataclasses import dataclass, replace
@@ -18,14 +18,14 @@ from nerima_core.common.wareki.parser import Parts
 from nerima_core.common.wareki.partial import PartialDate, Precision
 
 _BEFORE = "明治5年（1872年）までの日付は旧暦のため、扱えません。明治6年1月1日からの日付を入力してください。"
-LAST_YEAR = 2999  # so that every year of an era has three figures at most,
-_LOOKS_WESTERN = 1000  # and one of four (令和2022年) is two habits mixed up
+LAST_YEAR = 2999  # keeps every era year to at most three digits
+_LOOKS_WESTERN = 1000  # a four-digit era year (令和2022年) is a western year written after an era
 _THIRDS = {"初旬": (1, 10), "上旬": (1, 10), "中旬": (11, 20), "下旬": (21, 31)}
 
 
 @dataclass(frozen=True)
 class Span:
-    """期間: first and last day, both inclusive, and how finely they were given."""
+    """A range of days, both ends inclusive, with the precision in which the date was given."""
 
     start: date
     end: date
@@ -33,9 +33,9 @@ class Span:
 
 
 def resolve(parts: Parts, after: date | None) -> Span:
-    """The days that the parts mean; a DateTextError names what is wrong.
+    """Return the range of days that a date's `parts` denote. Raises DateTextError, which says what is wrong.
 
-    `after` lends the era, year and month that the text leaves out.
+    `after` supplies any era, year or month that the text omits.
     """
     parts = _with_era(parts, after)
     western = _western_year(parts, after)
@@ -49,7 +49,10 @@ def resolve(parts: Parts, after: date | None) -> Span:
 
 
 def _with_era(parts: Parts, after: date | None) -> Parts:
-    """A year without an era (4.6.1, 【3年5月】, ２４年度) is of the era of `after`; without that, of the newest."""
+    """Return `parts` with an omitted era filled in: the era of `after`, or else the newest.
+
+    Texts that omit the era include 4.6.1, 【3年5月】 and ２４年度.
+    """
     if parts.year is None or parts.era or parts.western:
         return parts
     return replace(parts, era=era_of(after) if after and after >= FIRST_DAY else NEWEST)
@@ -69,7 +72,10 @@ def _western_year(parts: Parts, after: date | None) -> int:
 
 
 def _example(parts: Parts, written: str) -> str:
-    """`written` in this year, and in this month where it names none: people copy the example as it is."""
+    """Complete `written` with the current year, and month if it has none, as an example for an error message.
+
+    The current date is used because users copy the example as it is.
+    """
     today = timezone.localdate()
     month = "" if parts.month else f"{today.month}月"
     return f"{format_date(today).partition('年')[0]}年{month}{written}"
@@ -88,7 +94,7 @@ def _western_of_era(parts: Parts, era: Era, year: int) -> int:
 
 
 def _names_of_year(western: int) -> str:
-    """平成31年または令和元年 for 2019, 令和3年 for 2021."""
+    """Return a western year's era names as text: 平成31年または令和元年 for 2019, 令和3年 for 2021."""
     eras = [era for era in ERAS if era.first.year <= western <= era.last.year]
     return "または".join(f"{era.name}{year_text(era.year_of(western))}年" for era in eras)
 
@@ -132,10 +138,10 @@ def _written_year(parts: Parts, western: int) -> str:
 
 
 def _within_era(span: Span, era: Era, parts: Parts) -> Span:
-    """The days of the span that lie in the named era: 令和元年 begins on May 1, 昭和64年1月 ends on the 7th.
+    """Clip the span to the days of `era`: 令和元年 begins on May 1, and 昭和64年1月 ends on the 7th.
 
-    A 年度 is not cut: 令和元年度 begins on April 1, a day of 平成31年. With no day left the date is refused, with the
-    spelling of the right era.
+    A fiscal year (年度) is not clipped: 令和元年度 begins on April 1, which is in 平成31年. If no day lies in the era,
+    raises DateTextError with the date as written in the correct era.
     """
     if span.end < era.first or span.start > era.last:
         raise _outside_era(span, era, parts)
@@ -155,7 +161,7 @@ def _outside_era(span: Span, era: Era, parts: Parts) -> DateTextError:
 
 
 def _offer(span: Span) -> str:
-    """The same days in the right era, spelt in full: 令和2年5月1日, 令和元年5月, 令和2年度."""
+    """Format the span in full in its correct era, as a suggestion: 令和2年5月1日, 令和元年5月, 令和2年度."""
     if span.precision == Precision.DAY:
         return format_date(span.start)
     return PartialDate(span.start, span.end, span.precision, "").display()

@@ -1,1 +1,1 @@
-"""Every write of an approval, an issue or a sending."""
+"""The services that write the approval, issue and sending of documents."""

@@ -1,4 +1,4 @@
-"""After the issue: the sending, its correction or return, and the correction or cancellation of the paper itself."""
+"""Services for an issued document: recording or revoking its sending or undelivered return, correcting, cancelling."""
 
 from datetime import date
 from typing import Any
@@ -19,7 +19,10 @@ from nerima_core.organization import rules
 
 
 def mark_sent(dispatch: Dispatch, day: date, way: str, on: date) -> None:
-    """Unsaved. Raises ValidationError."""
+    """Set the dispatch's sending date and method, and change an ISSUED status to SENT. Does not save.
+
+    Raises ValidationError for an impossible date, or for a tracking number on a sending that was not by post.
+    """
     label, first = (
         ("返戻日", dispatch.returned_days[-1][1]) if dispatch.returns else ("発出日", dispatch.issued_on or day)
     )
@@ -37,9 +40,9 @@ def mark_sent(dispatch: Dispatch, day: date, way: str, on: date) -> None:
 def record_sending(
     dispatch: Dispatch, *, sent_on: date, way: str, on: date, actor: Actor, tracking_number: str = ""
 ) -> Dispatch:
-    """送付の登録, or its correction: what the paper tells counts as told on that day.
+    """Record or correct a document's sending (送付の登録). The addressee counts as notified on `sent_on`.
 
-    Raises OtherStage, ValidationError, and what its case refuses.
+    Raises OtherStage, ValidationError, and any error from the kind's `follow_sending`.
     """
     dispatch, row = locked(dispatch, actor, "record_sending")
     if dispatch.counts_from is None:
@@ -55,7 +58,10 @@ def record_sending(
 
 @transaction.atomic
 def revoke_sending(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) -> Dispatch:
-    """送付の登録の取消し: it had not left. Raises OtherStage, ReasonRequired, and what its case refuses."""
+    """Undo a sending that was recorded by mistake (送付の登録の取消し), so that the document is unsent again.
+
+    Raises OtherStage, ReasonRequired, and any error from the kind's `follow_sending`.
+    """
     dispatch, row = _with_reason(dispatch, reason, actor, "revoke_sending")
     if (before := dispatch.sent_on) is None:
         raise OtherStage("この書類の送付は、登録されていません。")
@@ -71,7 +77,10 @@ def require_return_day(sent_on: date, returned_on: date, on: date) -> None:
 
 @transaction.atomic
 def record_return(dispatch: Dispatch, *, returned_on: date, on: date, actor: Actor) -> Dispatch:
-    """返戻の登録: the posting stays on record, and the paper is owed again. Raises OtherStage, ValidationError."""
+    """Record that a sent document came back undelivered (返戻), so that it must be sent again.
+
+    The failed sending is kept in `returns`. Raises OtherStage, ValidationError.
+    """
     dispatch, row = locked(dispatch, actor, "record_return")
     if (before := dispatch.counts_from) is None or not kinds.of(dispatch).ways:
         raise OtherStage("送付済みの書類ではないため、返戻は登録できません。")
@@ -84,7 +93,10 @@ def record_return(dispatch: Dispatch, *, returned_on: date, on: date, actor: Act
 
 @transaction.atomic
 def revoke_return(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) -> Dispatch:
-    """返戻の登録の取消し: it had not come back. Raises OtherStage, ReasonRequired, and what its case refuses."""
+    """Undo an undelivered return (返戻) that was recorded by mistake, and restore the earlier sending.
+
+    Raises OtherStage, ReasonRequired, and any error from the kind's `follow_sending`.
+    """
     dispatch, row = _with_reason(dispatch, reason, actor, "revoke_return")
     if not dispatch.is_returned:
         raise OtherStage("この書類の返戻は、登録されていません。")
@@ -99,9 +111,10 @@ def revoke_return(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) ->
 def cancel_dispatch(
     dispatch: Dispatch, *, reason: str, on: date, actor: Actor, is_false_entry: bool = False
 ) -> Dispatch:
-    """取消し: paper and PDF stay, and tell nothing any more; a paper that it replaced holds again.
+    """Cancel (取消し) an issued document. It and its PDF are kept, but no longer count as a notification.
 
-    `is_false_entry`: it had not left, as was recorded. Raises OtherStage, ReasonRequired, and what its case refuses.
+    A document that it had replaced is in force again. `is_false_entry` means that the recorded sending never happened,
+    and revokes it first. Raises OtherStage, ReasonRequired, and any error from the kind's hooks.
     """
     if is_false_entry:
         revoke_sending(dispatch, reason=reason, on=on, actor=actor)
@@ -117,9 +130,10 @@ def cancel_dispatch(
 
 @transaction.atomic
 def correct_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Any:
-    """訂正 or 再送: the draft of a new paper that names this one, and replaces it once issued; two clicks make one.
+    """Create and return a draft that corrects (訂正) or resends (再送) an issued document, and replaces it once issued.
 
-    Raises OtherStage, and as the drafting of its kind.
+    If such a draft already exists, it is returned instead. Raises OtherStage, and any error from the kind's
+    `draft_correction`.
     """
     dispatch, row = locked(dispatch, actor, "correct_dispatch")
     kind = kinds.of(dispatch)
@@ -134,14 +148,14 @@ def correct_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Any:
 
 
 def correction_sentence(replaced: Dispatch) -> str:
-    """With which a correction begins, or a paper that is sent again."""
+    """Return the opening sentence of a correcting or resent document, which cites the document that it replaces."""
     if replaced.is_returned:
         return f"{replaced.citation}の書面が返戻されましたので、改めてこの書面を送付します。"
     return f"{replaced.citation}の書面に誤りがありましたので、この書面のとおり訂正します。"
 
 
 def note_correction(kind: str, draft: Any, replaced: Dispatch, actor: Actor) -> None:
-    """Tie a new draft to the paper that it is to replace."""
+    """Link a new draft to the issued document that it will replace, and save the draft's Dispatch."""
     dispatch = dispatch_for_draft(kinds.get(kind), draft)
     describe(dispatch, draft, {})
     dispatch.replaces = replaced

@@ -1,4 +1,4 @@
-"""決裁: asked for, given, returned, withdrawn, voided by an edit, or recorded as made elsewhere."""
+"""Services that request, give, return, withdraw and void a document's approval (決裁), or record an outside one."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -48,7 +48,10 @@ _DRAFTER = "起案者は、自分が作成または編集した書類を決裁�
 
 
 def digest_of(dispatch: Dispatch, page: str) -> str:
-    """Under the case's key where there is one: a plain digest would let a guess at a name be checked."""
+    """Return the hash of a document's HTML, keyed with the case's key if there is one.
+
+    An unkeyed hash would let an attacker confirm a guess at a name in the document.
+    """
     return dispatch.key.digest(page.encode()) if dispatch.key else sha256(page.encode()).hexdigest()
 
 
@@ -60,7 +63,7 @@ def bundle_digest(dispatch: Dispatch) -> str:
 
 @dataclass
 class ApprovalState:
-    """Where the approval of a draft stands, if it were issued with `options`."""
+    """The approval state of a draft, evaluated as if the draft were issued with `options`."""
 
     kind: PaperKind
     row: Any
@@ -70,65 +73,69 @@ class ApprovalState:
 
     @classmethod
     def of(cls, kind: PaperKind, row: Any, options: Options | None = None) -> ApprovalState:
-        """Without `options`, with those that were submitted."""
+        """Build the approval state of the draft `row`. If `options` is None, use those stored on its Dispatch."""
         dispatch = dispatch_for_draft(kind, row)
         return cls(kind, row, dispatch, approval_mode(), dispatch.options if options is None else options)
 
     @cached_property
     def changes(self) -> list[ChangedFact]:
-        """The facts that are no longer those that it was made from."""
+        """The facts that have changed since the draft was made."""
         return self.kind.changes(self.row, self.dispatch)
 
     @cached_property
     def is_void(self) -> bool:
-        """Whether its facts or its finished page are no longer those that were submitted."""
+        """Whether the draft's facts or rendered HTML have changed since it was submitted for approval."""
         if not (digest := self.dispatch.digest):
             return False
         return bool(self.changes) or digest != digest_of(self.dispatch, self.kind.page(self.row, self.options))
 
     @property
     def approval(self) -> str:
-        """That which holds."""
+        """The draft's effective `Approval` value: the stored one, or "" if a change has voided it."""
         return "" if self.is_void else self.dispatch.approval
 
     @property
     def is_approved(self) -> bool:
-        """In the application."""
+        """Whether the draft has a valid approval that was given in the application."""
         return self.approval == Approval.APPROVED
 
     @property
     def is_missing(self) -> bool:
-        """Whether the setting asks for an approval that it does not have."""
+        """Whether the approval mode requires an approval that the draft does not have."""
         return self.mode != Mode.NONE and not self.is_approved
 
     @property
     def may_submit(self) -> bool:
-        """Whether the next step is to ask for it."""
+        """Whether the draft's next step is to request approval in the application."""
         return self.mode == Mode.IN_APPLICATION and self.approval in ("", Approval.RETURNED)
 
     @cached_property
     def may_record(self) -> bool:
-        """Another 実施機関 has a head of its own, who need not be a user."""
+        """Whether the draft's missing approval may be recorded as having been given outside the application.
+
+        This applies in RECORDED mode, and to a document of another organ (実施機関), whose head need not be a user.
+        """
         if not self.is_missing or self.mode == Mode.RECORDED:
             return self.is_missing
         return self.kind.describe(self.row, self.options).organ != organ_name()
 
     @property
     def may_go_first(self) -> bool:
-        """Never against its approver's word."""
+        """Whether the unapproved draft may be issued now and approved afterwards. Never true for a returned draft."""
         return self.is_missing and self.kind.may_go_first(self.row) and self.approval != Approval.RETURNED
 
     @property
     def may_issue(self) -> bool:
-        """Whether the page of issue can end in one."""
+        """Whether the draft can be issued now: it lacks no approval, or the approval can be recorded or given later."""
         return not self.is_missing or self.may_record or self.may_go_first
 
 
 @transaction.atomic
 def submit_paper(kind: str, row: Any, *, on: date, actor: User, options: Options | None = None) -> Dispatch:
-    """Ask for the 決裁 of the finished page and of the drafts that go with it; asking twice asks once.
+    """Request approval (決裁) of a draft and the drafts bundled with it, and return the draft's Dispatch.
 
-    Raises OtherStage, NotApprover, and as its issue would.
+    Repeating the request has no further effect. Raises OtherStage, NotApprover, and the errors that would prevent the
+    draft's issue.
     """
     rules.require_action(actor, "submit_dispatch")
     paper_kind, options = kinds.get(kind), options or {}
@@ -181,7 +188,10 @@ def _submit(
 
 @transaction.atomic
 def submit_dispatch(dispatch: Dispatch, *, on: date, actor: User) -> Dispatch:
-    """Ask again for the approval of a 速報 that went first and was returned. Raises OtherStage."""
+    """Request approval again for a document that was issued before approval and then returned by its approver.
+
+    A prompt report (速報) is such a document. Raises OtherStage.
+    """
     dispatch, row = locked(dispatch, actor, "submit_dispatch")
     if not (dispatch.is_in_force and dispatch.approval == Approval.RETURNED):
         raise OtherStage("発出後に差し戻された書類ではありません。書類のページで、現在の状態を確認してください。")
@@ -191,20 +201,26 @@ def submit_dispatch(dispatch: Dispatch, *, on: date, actor: User) -> Dispatch:
 
 
 def mark_requested(dispatch: Dispatch, on: date, actor: Actor) -> None:
-    """Unsaved."""
+    """Mark the dispatch as awaiting approval, with `actor` as requester and the issuing department. Does not save."""
     reset(dispatch, keeps_digest=True)
     dispatch.approval, dispatch.requested_by_id = Approval.REQUESTED, actor.pk
     dispatch.department = department_of(dispatch, on, actor)
 
 
 def department_of(dispatch: Dispatch, on: date, actor: Actor) -> Department | None:
-    """The issuing department: in which `actor` has the role that issues it; for the system, the office."""
+    """Return the issuing department: the one in which `actor` has a role that may issue the document.
+
+    Without such a role, as for the system actor, return the office's department, or None if there is none.
+    """
     charges = rules.charges(actor, kinds.of(dispatch).action) or Assignment.objects.as_of(on).filter(role=Role.OFFICE)
     return next((charge.department for charge in charges), None)
 
 
 def approvers(dispatch: Dispatch, row: Any, on: date) -> list[User]:
-    """The head of the issuing department and the stand-ins, or the auditors; none who may not approve this paper."""
+    """Return the users who may approve the document: the issuing department's head and stand-ins, or the auditors.
+
+    Its drafters and the people whom it concerns are excluded.
+    """
     if kinds.of(dispatch).desk == AUDIT:
         people = holders([Role.AUDITOR], on)
     else:
@@ -213,20 +229,23 @@ def approvers(dispatch: Dispatch, row: Any, on: date) -> list[User]:
 
 
 def notify_approvers(dispatch: Dispatch, row: Any, on: date) -> None:
-    """Each gets a notice that leads to the finished page."""
+    """Notify each of the document's approvers of the approval request, with a link for approving it."""
     for user in approvers(dispatch, row, on):
         notify(user, "決裁の依頼があります", dispatch, reverse("approve_dispatch", args=[dispatch.pk]), _TO_APPROVE)
 
 
 def notify(user: User, words: str, dispatch: Dispatch, url: str = "", task: str = "") -> None:
-    """The notice leads where the paper's task does: to its case's desk, else to `url` or the paper's own page."""
+    """Send `user` a notification about the document.
+
+    Like the document's task, it links to the case page if there is one, else to `url`, else to the document's own page.
+    """
     kind = kinds.of(dispatch)
     url = kind.desk_url(dispatch) or url or dispatch.get_absolute_url()
     tell(user, mailable(f"{words}：{kind.notice_name(dispatch)}"), url, [(task, dispatch)])
 
 
 def why_not_approver(dispatch: Dispatch, row: Any, user: User, on: date) -> str:
-    """A sentence for the drafter and whom the paper concerns; else empty."""
+    """Return why `user` may not approve the document (as its drafter or a person concerned), or "" if they may."""
     kind = kinds.of(dispatch)
     if user.pk == dispatch.requested_by_id or user.pk in kind.drafters(row):
         return _DRAFTER
@@ -234,7 +253,7 @@ def why_not_approver(dispatch: Dispatch, row: Any, user: User, on: date) -> str:
 
 
 def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
-    """A sentence where nobody can approve it now; else empty."""
+    """Return why nobody can approve the document now (it is not pending, or it has changed), or "" if it can be."""
     if dispatch.is_in_force and dispatch.approval == Approval.REQUESTED:
         return ""
     if dispatch.stage not in (Approval.REQUESTED, LAPSED):
@@ -248,7 +267,7 @@ def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
 
 @transaction.atomic
 def approve_dispatch(dispatch: Dispatch, *, seen: str, on: date, actor: User, comment: str = "") -> Dispatch:
-    """Approve the paper and those submitted with it, or none. `seen` is the digest of the pages that were read.
+    """Approve the document and those submitted with it, all or none. `seen` is the digest of the pages that were read.
 
     Raises NotApprover, FactsChanged, OtherStage.
     """
@@ -262,7 +281,7 @@ def approve_dispatch(dispatch: Dispatch, *, seen: str, on: date, actor: User, co
             "このページを開いた後に、書類の内容が変わりました。表示されている内容を、改めて確認してください。"
         )
     first = _approve(*papers[0], comment, on, actor)
-    # The first one's approval may have dated the others, so they are read again.
+    # Approving the first document may have changed the dates of the others, so they are reloaded.
     others = [_approve(*locked(member, actor, "approve_dispatch"), comment, on, actor) for member, _ in papers[1:]]
     _tell_drafter(first, "決裁されました", kinds.of(first).issue_url(first) if first.status == Status.DRAFT else "")
     return next(member for member in (first, *others) if member == dispatch)
@@ -277,7 +296,7 @@ def _require_approvable(dispatch: Dispatch, row: Model, page: str, on: date, act
 
 
 def _title_of(approver: User, dispatch: Dispatch) -> str:
-    """Return the post of the issuing department's own head (総務課長), and the role of anybody else."""
+    """Return the approver's title: the post (総務課長) for the issuing department's own head, else their role."""
     if kinds.of(dispatch).desk != AUDIT and dispatch.department and dispatch.department.head_title:
         for assignment in approver.assignments_for("approve_dispatch"):
             is_head = assignment.role == Role.HEAD and assignment.department_id == dispatch.department_id
@@ -297,7 +316,10 @@ def _approve(dispatch: Dispatch, row: Model, comment: str, on: date, actor: User
 
 @transaction.atomic
 def return_dispatch(dispatch: Dispatch, *, reason: str, actor: User) -> Dispatch:
-    """差戻し, also of an approved paper until it is issued. Raises ReasonRequired, OtherStage."""
+    """Return (差戻し) a document and its bundle to the drafter. An approved draft can be returned until it is issued.
+
+    Raises ReasonRequired, OtherStage.
+    """
     dispatch, row = locked(dispatch, actor, "return_dispatch")
     waits = dispatch.approval == Approval.REQUESTED and (dispatch.status == Status.DRAFT or dispatch.is_in_force)
     if not (waits or dispatch.stage == Approval.APPROVED):
@@ -305,7 +327,7 @@ def return_dispatch(dispatch: Dispatch, *, reason: str, actor: User) -> Dispatch
     if not reason.strip():
         raise ReasonRequired(rules.RULES["return_dispatch"].label)
     papers = submitted_with(dispatch, row)
-    for member, _ in reversed(papers):  # what rests on the first paper is undone before it
+    for member, _ in reversed(papers):  # the later documents depend on the first, so undo them before it
         reset(member, keeps_digest=True)
         member.approval = Approval.RETURNED
         member.comment = reason.strip()
@@ -322,7 +344,7 @@ def _tell_drafter(dispatch: Dispatch, words: str, url: str = "") -> None:
 
 @transaction.atomic
 def withdraw_dispatch(dispatch: Dispatch, *, actor: Actor) -> Dispatch:
-    """決裁依頼の取下げ: the paper is a mere draft again. Raises OtherStage."""
+    """Withdraw a draft's approval request (決裁依頼の取下げ), so that it is a plain draft again. Raises OtherStage."""
     dispatch, row = locked(dispatch, actor, "withdraw_dispatch")
     if dispatch.status != Status.DRAFT:
         raise OtherStage("下書きではないため、決裁依頼は取り下げられません。")
@@ -335,7 +357,10 @@ def withdraw_dispatch(dispatch: Dispatch, *, actor: Actor) -> Dispatch:
 
 
 def withdraw_others(dispatch: Dispatch, row: Model, actor: Actor, action: str) -> None:
-    """A joint request ends as a whole, so no approver gets half of it. An approval that was given stays."""
+    """Withdraw the approval requests of the other documents that were submitted together with this one.
+
+    This way no approver gets half of a joint request. Nothing happens unless this document's request is still pending.
+    """
     if dispatch.approval != Approval.REQUESTED:
         return
     for member, _ in submitted_with(dispatch, row):
@@ -346,7 +371,10 @@ def withdraw_others(dispatch: Dispatch, row: Model, actor: Actor, action: str) -
 
 @contextmanager
 def kept(kind: str, row: Model, *, actor: Actor, action: str) -> Iterator[None]:
-    """Wrap a write that only fills in a day which the approver saw left open; the approval outlasts it."""
+    """Keep a draft's approval valid across the enclosed write, by updating its stored digest afterwards.
+
+    Use this only for a write that fills in a date which the approver saw left blank.
+    """
     paper_kind = kinds.get(kind)
     dispatch = dispatch_for_draft(paper_kind, row)
     is_intact = dispatch.digest and dispatch.digest == digest_of(dispatch, paper_kind.page(row, dispatch.options))
@@ -358,9 +386,9 @@ def kept(kind: str, row: Model, *, actor: Actor, action: str) -> Iterator[None]:
 
 
 def void(kind: str, row: Any, *, actor: Actor, action: str) -> None:
-    """For a service that edits a draft under its lock: what was asked for or approved no longer holds.
+    """Void a draft's approval or approval request because the draft was edited.
 
-    Called after the edit's writes, it does nothing if they changed nothing.
+    The editing service calls this under the draft's lock, after its writes. Nothing happens if those changed nothing.
     """
     dispatch = dispatch_for_draft(kinds.get(kind), row)
     if dispatch.approval and row not in held_rows():
@@ -380,7 +408,10 @@ def _notify_of_lapse(dispatch: Dispatch, but: int | None = None) -> None:
 
 @transaction.atomic
 def lapse_if_changed(dispatch: Dispatch) -> None:
-    """End an approval, or a request for one, that no longer holds, with notices. Nothing rests on it even before."""
+    """Clear a draft's approval or approval request if its content has changed, and notify the people involved.
+
+    Such an approval is treated as invalid even before this runs.
+    """
     kind = kinds.of(dispatch)
     standing = ApprovalState.of(kind, kind.lock(dispatch.row))
     if (dispatch := standing.dispatch).approval in SUBMITTED and standing.is_void:
@@ -393,24 +424,33 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
 
 @request_cached
 def present_stage(stage: str, dispatch: int | None) -> str:
-    """`stage`, or LAPSED for an approval that `lapse_changed` has yet to end. It takes queries: not for lists."""
+    """Return `stage`, or LAPSED if the approval is void but `lapse_changed` has not cleared it yet.
+
+    `dispatch` is a primary key. This runs queries, so do not call it for the rows of a list.
+    """
     rows = Dispatch.objects.submitted().select_related("key")
     one = rows.filter(pk=dispatch).first() if dispatch and stage in SUBMITTED else None
     return LAPSED if one and is_void(noted(one)) else stage
 
 
 def is_void(dispatch: Dispatch) -> bool:
-    """`ApprovalState.is_void` of a draft, read without a lock."""
+    """Return whether a draft's facts or HTML have changed since it was submitted for approval. Takes no lock."""
     return ApprovalState.of(kinds.of(dispatch), kinds.of(dispatch).get(dispatch.row)).is_void
 
 
 def lapse_changed(now: datetime) -> None:
-    """Each hour, for what no request has changed: a job, a command, or the passing of a day."""
+    """Clear the approvals of all submitted drafts whose content has changed. Runs hourly.
+
+    This catches changes that no web request made: those of a job, a command or a new day.
+    """
     error_isolation.each(list(Dispatch.objects.submitted()), lapse_if_changed)
 
 
 def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:
-    """For a service that has saved a new draft: store what it was made from. Submitting does so at the latest."""
+    """Store a snapshot of the facts from which a draft was made on its Dispatch.
+
+    A service calls this after saving a new draft. Otherwise the snapshot is taken when the draft is submitted.
+    """
     dispatch = dispatch_for_draft(kinds.get(kind), row)
     describe(dispatch, row, dispatch.options)
     dispatch.made_from = snapshot(kinds.of(dispatch).facts(row), dispatch.key)
@@ -419,7 +459,10 @@ def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:
 
 @transaction.atomic
 def refresh_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Dispatch:
-    """A draft takes the new facts, and needs a new approval; a second click changes nothing. Raises OtherStage."""
+    """Update a draft with the current facts, which voids its approval. Does nothing if no fact has changed.
+
+    Raises OtherStage.
+    """
     dispatch, row = locked(dispatch, actor, "refresh_dispatch")
     kind = kinds.of(dispatch)
     if dispatch.status != Status.DRAFT:
@@ -434,7 +477,10 @@ def refresh_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Dispatch:
 
 
 def reset(dispatch: Dispatch, *, keeps_digest: bool = False) -> None:
-    """Unsaved; the trail keeps what was."""
+    """Clear the dispatch's approval fields, and its digest unless `keeps_digest`. Does not save.
+
+    The audit trail keeps the old values.
+    """
     dispatch.approval = dispatch.approved_by = dispatch.recorded_approver = dispatch.comment = ""
     dispatch.approved_on = dispatch.approval_typed_on = None
     dispatch.digest = dispatch.digest if keeps_digest else ""
@@ -444,7 +490,10 @@ def reset(dispatch: Dispatch, *, keeps_digest: bool = False) -> None:
 def record_approval(
     dispatch: Dispatch, *, approved_on: date, approver: str, on: date, actor: Actor, is_day_confirmed: bool = False
 ) -> Dispatch:
-    """Of a 速報 that went first; or a recorded approval is corrected. Raises OtherStage, ValidationError."""
+    """Record the outside approval of a document that was issued first, or correct an approval that was recorded.
+
+    A prompt report (速報) may be issued first. Raises OtherStage, ValidationError.
+    """
     dispatch, row = locked(dispatch, actor, "record_approval")
     if dispatch.approval not in (Approval.OWED, Approval.RECORDED):
         raise OtherStage("この書類には、記録する決裁がありません。")
@@ -464,11 +513,14 @@ def mark_recorded(
     *,
     is_day_confirmed: bool = False,
 ) -> None:
-    """Unsaved. Raises ValidationError."""
+    """Validate the date and approver of an approval given outside the application, and set them on the dispatch.
+
+    Does not save. Raises ValidationError.
+    """
     faults: dict[str, str | ValidationError] = {}
     kind, is_same_day = kinds.of(dispatch), dispatch.approval == Approval.RECORDED and day == dispatch.approved_on
     first = max(kind.case_began_on(row), (dispatch.replaces and dispatch.replaces.issued_on) or date.min)
-    # An old day is no surprise on a paper that is as old.
+    # An old approval date needs no confirmation if the document was issued about as long ago.
     is_expected = is_same_day or (day or on) >= (dispatch.issued_on or on) - LONG_AGO
     if day is None:
         faults["approved_on"] = "決裁を受けた日を入力してください。決裁の前には、発出できません。"
@@ -492,7 +544,7 @@ def mark_recorded(
 
 
 def require_sent_after_approval(dispatch: Dispatch, row: Any, field: str) -> None:
-    """Raise ValidationError, at `field`, where the days say that it left without its approval."""
+    """Raise ValidationError on `field` if the document was sent before its approval date and its kind forbids that."""
     sent, approved = dispatch.sent_on, dispatch.approved_on
     if sent and approved and sent < approved and not kinds.of(dispatch).may_go_first(row):
         label = "送付日" if kinds.of(dispatch).ways else "発行・公開の日"
@@ -503,7 +555,7 @@ def require_sent_after_approval(dispatch: Dispatch, row: Any, field: str) -> Non
 
 
 def require_citation(dispatch: Dispatch, page: str) -> None:
-    """Raise DomainError for a correction whose text no longer names the paper that it replaces."""
+    """Raise DomainError if a correcting document's text does not cite the document that it replaces."""
     if dispatch.replaces is not None and alphanumerics(dispatch.replaces.citation) not in alphanumerics(
         strip_tags(page)
     ):

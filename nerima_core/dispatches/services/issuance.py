@@ -1,4 +1,4 @@
-"""The end of a draft: its issue, with the approval and the sending that go with it, or its dropping."""
+"""Services that end a draft: issuing it, along with its approval and sending, or dropping it."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -26,14 +26,17 @@ from nerima_core.organization import rules
 
 @dataclass(frozen=True)
 class IssueDetails:
-    """What is typed on the page of issue. Without `sent_on`, the paper is dated today and nothing is sent."""
+    """The sending and approval details that are entered on the issue page.
 
-    sent_on: date | None = None  # of a paper that has already left, which gets that date
+    Without `sent_on`, the document is dated today and no sending is recorded.
+    """
+
+    sent_on: date | None = None  # for a document that was already sent; also becomes its date
     way: str = ""
     approved_on: date | None = None
     approver: str = ""
     tracking_number: str = ""
-    is_day_confirmed: bool = False  # the answer to the question about an `approved_on` that is long past
+    is_day_confirmed: bool = False  # the user confirmed an `approved_on` that is long past
 
 
 NO_PARTICULARS = IssueDetails()
@@ -60,11 +63,11 @@ def issue(
     options: Options | None = None,
     action: str = "",
 ) -> Iterator[Dispatch]:
-    """Around the lines with which a service, in its transaction, writes its locked `row` as issued.
+    """Wrap the code with which a service, inside its transaction, saves its locked `row` as issued.
 
-    Before them its facts and its approval are checked, and its date is set: the service takes `issued_on` from the
-    Dispatch that it is given. After them the paper enters the register, and its sending takes effect.
-    Raises FactsChanged, NotApproved, ValidationError, and as the kind's `follow_sending`.
+    On entry, the document's facts and approval are checked and its date is set; the service takes `issued_on` from the
+    yielded Dispatch. On exit, the document is added to the register, and any sending takes effect.
+    Raises FactsChanged, NotApproved, ValidationError, and any error from the kind's `follow_sending`.
     """
     standing = ApprovalState.of(kinds.get(kind), row, options or {})
     paper_kind, dispatch = standing.kind, standing.dispatch
@@ -74,14 +77,15 @@ def issue(
         approvals.require_citation(dispatch, paper_kind.page(row, standing.options))
     issued_on = particulars.sent_on or on
     _require_possible_day(standing, issued_on, on)
-    dispatch.issued_on = issued_on  # a recorded approval is compared with it
+    dispatch.issued_on = issued_on  # set early: a recorded approval's date is compared with it
     _settle_approval(standing, particulars, on, actor)
-    if paper_kind.is_dated_at_issue and issued_on != row.paper_day:  # after the approval's check, so it holds
+    # redate after the approval check, so that the new date does not void it
+    if paper_kind.is_dated_at_issue and issued_on != row.paper_day:
         paper_kind.set_day(row, issued_on)
     dispatch.status = Status.ISSUED
     dispatch.options = dict(standing.options)
     dispatch.tracking_number = particulars.tracking_number
-    if particulars.sent_on or not paper_kind.ways:  # a publication is out once it is issued
+    if particulars.sent_on or not paper_kind.ways:  # a published document counts as sent once it is issued
         mark_sent(dispatch, issued_on, particulars.way, on)
         approvals.require_sent_after_approval(dispatch, row, "sent_on" if paper_kind.ways else "issued_on")
     yield dispatch
@@ -101,7 +105,7 @@ def issue(
 
 
 def _require_possible_day(standing: ApprovalState, day: date, on: date) -> None:
-    """Refuse a day on which the paper cannot have left."""
+    """Raise ValidationError if the sending date `day` is too early for the document, or is in the future."""
     if day == on:
         return
     if day > on:
@@ -144,7 +148,10 @@ def _settle_approval(standing: ApprovalState, given: IssueDetails, on: date, act
 
 
 def drop(row: Any, *, actor: Actor, action: str, reason: str = "") -> Any:
-    """取りやめ of a locked draft: it stays, marked so, and waits for nobody. Raises NoLongerDraft, ReasonRequired."""
+    """Drop (取りやめ) a locked draft: keep its row, marked as dropped, and clear any approval or approval request.
+
+    Raises NoLongerDraft, ReasonRequired.
+    """
     require_draft(row)
     if rules.RULES[action].needs_reason:
         if not reason.strip():
@@ -156,6 +163,7 @@ def drop(row: Any, *, actor: Actor, action: str, reason: str = "") -> Any:
         approvals.withdraw_others(dispatch, row, actor, "withdraw_dispatch")
         approvals.reset(dispatch)
         dispatch.status = Status.DROPPED
-        # The reason may name a person, and this row has its key only once it was submitted.
+        # Do not copy the reason: it may name a person, and the Dispatch may have no encryption key until it is
+        # submitted.
         save(dispatch, actor, action, reason and "書類に記録した理由のとおり")
     return row.save_as(actor, action=action, reason=reason)

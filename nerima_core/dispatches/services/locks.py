@@ -1,4 +1,4 @@
-"""A paper and its Dispatch under lock, as every step begins."""
+"""Helpers that lock, load, update and save a document's Dispatch, shared by the workflow's services."""
 
 from typing import Any
 
@@ -11,7 +11,10 @@ from nerima_core.organization import rules
 
 
 def locked(dispatch: Dispatch, actor: Actor, action: str) -> tuple[Dispatch, Any]:
-    """Both as they stand; the paper is locked first, as by its own services. Raises NotPermitted."""
+    """Lock and reload the document and its Dispatch, check the permission, and return (dispatch, document).
+
+    The document is locked first, as in its own services. Raises NotPermitted.
+    """
     row = kinds.of(dispatch).lock(dispatch.row)
     dispatch = Dispatch.objects.select_for_update().get(pk=dispatch.pk)
     rules.require(actor, action, dispatch)
@@ -19,12 +22,12 @@ def locked(dispatch: Dispatch, actor: Actor, action: str) -> tuple[Dispatch, Any
 
 
 def dispatch_for_draft(kind: PaperKind, row: Any) -> Dispatch:
-    """That of a paper which is yet to go out; unsaved where nothing was noted about it."""
+    """Return the draft's Dispatch, or a new unsaved one if it has none."""
     return _of_draft(kind.code, kind.key_of(row))
 
 
 def noted(draft: Dispatch) -> Dispatch:
-    """A page that has read it does not read it again for `dispatch_for_draft`."""
+    """Put an already loaded draft Dispatch into the request cache of `dispatch_for_draft`, and return it."""
     remember(_of_draft, draft, draft.kind, draft.row)
     return draft
 
@@ -36,7 +39,7 @@ def _of_draft(code: str, key: int) -> Dispatch:
 
 
 def describe(dispatch: Dispatch, row: Any, options: Options) -> None:
-    """Take over what the paper says of itself now."""
+    """Copy the document's current title, organ, date, number, case and key to its Dispatch. Does not save."""
     about = kinds.of(dispatch).describe(row, options)
     dispatch.title, dispatch.organ, dispatch.paper_day = about.title[:300], about.organ, about.day
     dispatch.case, dispatch.key = about.case, about.key
@@ -44,6 +47,6 @@ def describe(dispatch: Dispatch, row: Any, options: Options) -> None:
 
 
 def save(dispatch: Dispatch, actor: Actor, action: str, reason: str = "") -> Dispatch:
-    """Raises ValidationError."""
+    """Validate the dispatch's fields and save it, with an audit trail entry. Raises ValidationError."""
     dispatch.clean_fields()
     return dispatch.save_as(actor, action=action, reason=reason)

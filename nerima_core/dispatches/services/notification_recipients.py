@@ -1,4 +1,4 @@
-"""Who hears what has become of a paper. Staff move, so the notice goes to whoever has the work today."""
+"""Chooses who is notified about a document. Staff move, so a notification goes to whoever has the role today."""
 
 from django.utils import timezone
 

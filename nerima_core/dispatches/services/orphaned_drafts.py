@@ -1,4 +1,7 @@
-"""A draft ends with its subject. Each kind says which of its drafts have lost theirs; no service needs to know."""
+"""Drops drafts automatically when their subject is cancelled or replaced.
+
+Each document kind identifies its orphaned drafts, so the services that change a subject need not know about them.
+"""
 
 from collections.abc import Iterable, Sequence
 
@@ -21,7 +24,10 @@ REASON = "書類の対象が取り消され、または改められたため"
 
 
 def after_write(sender: type[Model], rows: Sequence[Model], **kwargs: object) -> None:
-    """Receiver of `rows_written`, so the draft ends in the transaction that ends its subject."""
+    """Drop the drafts that the written `rows` have left without a subject.
+
+    This receives the `rows_written` signal, so the drafts are dropped in the same transaction.
+    """
     for kind in kinds.every():
         if sender in kind.subject_models:
             for key in kind.orphans(rows):
@@ -29,7 +35,7 @@ def after_write(sender: type[Model], rows: Sequence[Model], **kwargs: object) ->
 
 
 def drop_all() -> None:
-    """Those that an earlier release has left alive."""
+    """Drop all orphaned drafts, including corrections of cancelled documents, that an earlier release left open."""
     for kind in kinds.every():
         for key in kind.orphans(None):
             drop_orphan(kind, key)
@@ -37,21 +43,24 @@ def drop_all() -> None:
 
 
 def drop_corrections(cancelled: Iterable[Dispatch]) -> None:
-    """A cancelled paper is neither corrected nor sent again."""
+    """Drop the drafts that would correct or resend the `cancelled` documents."""
     for one in Dispatch.objects.filter(status=Status.DRAFT, replaces__in=cancelled, key__erased_at=None):
         drop_orphan(kinds.of(one), one.row)
 
 
 @transaction.atomic
 def drop_orphan(kind: PaperKind, key: int) -> None:
-    """With its pending approval. A 開催通知 has no row of its own, so only its Dispatch ends."""
+    """Drop a draft whose subject is gone, clear its approval, and notify the drafter if it had been submitted.
+
+    A meeting notice (開催通知) has no row of its own, so only its Dispatch is dropped.
+    """
     row = kind.lock(key)
     if (dispatch := dispatch_for_draft(kind, row)).pk:
         if dispatch.approval in SUBMITTED:
             words = f"{REASON}、下書きと決裁依頼を取りやめました：{kind.notice_name(dispatch)}"
             for user in drafter_or_successors(dispatch):
                 tell(user, mailable(words), dispatch.get_absolute_url())
-        comment = dispatch.comment  # why the head returned it is often why its subject was cancelled
+        comment = dispatch.comment  # keep the approver's comment, which often explains why the subject was cancelled
         approvals.reset(dispatch)
         dispatch.status, dispatch.comment = Status.DROPPED, comment
         save(dispatch, SYSTEM, ACTION, REASON)

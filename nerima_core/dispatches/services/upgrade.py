@@ -1,7 +1,7 @@
-"""Brings a database of an earlier release in: its papers enter the register, and its office is asked about approval.
+"""Upgrades the data of an earlier release: registers its issued documents, and prompts for an approval mode.
 
-Drafts whose subject is gone are dropped. It runs after `migrate`, because a migration cannot write tracked rows.
-A second run changes nothing.
+Drafts whose subject is gone are dropped. This runs after `migrate`, because a migration cannot write tracked rows. A
+second run changes nothing.
 """
 
 import sys
@@ -24,7 +24,10 @@ ACTION = "register_dispatch"
 
 
 def after_migrate(using: str, **kwargs: Any) -> None:
-    """`post_migrate`. Today's models fit only a database that has all migrations."""
+    """Run the upgrade of the dispatch data, as a `post_migrate` receiver.
+
+    It is skipped unless all migrations are applied, because it uses the current models.
+    """
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     try:
@@ -33,12 +36,15 @@ def after_migrate(using: str, **kwargs: Any) -> None:
             register_issued()
             with municipality.holding(reads_on_demand=True):
                 orphaned_drafts.drop_all()
-    except WrongKeys, WardKeyMissing:  # a restore is rehearsed without the municipality's keys
+    except WrongKeys, WardKeyMissing:  # a restore rehearsal runs without the municipality's keys
         sys.stderr.write("鍵が合わないため、発出簿は更新していません。鍵を設定して migrate を実行してください。\n")
 
 
 def ask_for_policy() -> None:
-    """Of a municipality whose users are older than the setting."""
+    """Create an empty ApprovalPolicy if the installation had users before that setting existed.
+
+    The empty row gives the office a task to choose an approval mode.
+    """
     first = MigrationRecorder(connection).migration_qs.filter(app="dispatches").order_by("applied").first()
     was_in_use = first is not None and User.history.filter(history_date__lt=first.applied).exists()
     if was_in_use and not ApprovalPolicy.objects.exists():
@@ -47,7 +53,7 @@ def ask_for_policy() -> None:
 
 @transaction.atomic
 def register_issued() -> None:
-    """Enter each issued paper that the register lacks, as sent on its day of issue."""
+    """Add each issued document that is missing from the register, recording it as sent on its issue date."""
     with municipality.holding(reads_on_demand=True):
         for kind in kinds.every():
             listed = Dispatch.objects.filter(kind=kind.code, status__in=OUT).values("row")

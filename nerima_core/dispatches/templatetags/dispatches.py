@@ -1,4 +1,4 @@
-"""How far a paper has come, for the pages of its own app. Load with `{% load dispatches %}`."""
+"""Template tags that show a document's approval and sending status. Load with `{% load dispatches %}`."""
 
 import re
 from typing import Any
@@ -44,7 +44,10 @@ _ACTIONS = [
 
 @register.simple_tag
 def stage_chips(stage: str, mark: str = "", is_short: bool = False) -> SafeString:
-    """`{% stage_chips letter.stage letter.mark %}`; `mark`: that its ground was cancelled."""
+    """Render the status badges for a document's stage: `{% stage_chips letter.stage letter.mark %}`.
+
+    `mark` adds a warning badge that the document's basis was cancelled. `is_short` shows only the stage's last badge.
+    """
     looks = _CHIPS[stage][-1:] if is_short else _CHIPS[stage]
     looks = [*looks, (mark, "err", "alert")] if mark else looks
     return format_html_join(" ", "{}", ((chip(*look),) for look in looks))
@@ -52,7 +55,10 @@ def stage_chips(stage: str, mark: str = "", is_short: bool = False) -> SafeStrin
 
 @register.inclusion_tag("dispatches/_panel.html", takes_context=True)
 def dispatch_panel(context: Any, code: str, row: Any) -> dict[str, Any]:
-    """`{% dispatch_panel "letter" letter %}`: its approval and sending, and what may follow; nothing before either."""
+    """Render a panel with a document's approval and sending, and the available actions.
+
+    Usage: `{% dispatch_panel "letter" letter %}`. The panel lists nothing for a plain draft that was never submitted.
+    """
     kind, user = kinds.get(code), context["user"]
     if not rules.may(user, "view_dispatch"):
         return {}
@@ -61,7 +67,8 @@ def dispatch_panel(context: Any, code: str, row: Any) -> dict[str, Any]:
     draft = next((one for one in newest if one.status == Status.DRAFT), None)
     standing = ApprovalState(kind, row, draft, Mode.NONE, draft.options) if draft else None
     shown: list[Any] = [one for one in newest if one.approval or one.replaces_id or one.status != Status.DRAFT]
-    shown = shown if shown and shown[0].status == Status.DRAFT else shown[:1]  # a notice holds until the next is issued
+    # beside a new draft, also show the earlier notice, which is valid until that draft is issued
+    shown = shown if shown and shown[0].status == Status.DRAFT else shown[:1]
     for one in shown:
         one.may = rules.allowed(user, _ACTIONS, one)
         one.is_void = one is draft and standing is not None and standing.is_void
@@ -76,7 +83,10 @@ def dispatch_panel(context: Any, code: str, row: Any) -> dict[str, Any]:
 
 @register.inclusion_tag("web/_changed_facts.html", takes_context=True)
 def changed_facts(context: template.Context, standing: ApprovalState | None) -> dict[str, object]:
-    """`{% changed_facts standing %}`, outside any form: what has changed since the draft was made, and the button."""
+    """Render the facts that have changed since a draft was made, with the button that updates the draft.
+
+    Usage: `{% changed_facts standing %}`, outside any form.
+    """
     values: dict[str, object] = {"csrf_token": context.get("csrf_token"), "changes": [], "refresh_url": ""}
     if standing is not None and standing.changes:
         kind, user = standing.kind, context["user"]
@@ -88,7 +98,10 @@ def changed_facts(context: template.Context, standing: ApprovalState | None) -> 
 
 @register.inclusion_tag("dispatches/_twin.html", takes_context=True)
 def number_warning(context: Any, code: str, row: Any) -> dict[str, Any]:
-    """`{% number_warning "letter" letter %}`: that a draft's 文書番号 is in use, for whoever may issue it."""
+    """Render a warning if a draft's document number (文書番号) is already in use, for users who may issue the draft.
+
+    Usage: `{% number_warning "letter" letter %}`.
+    """
     kind = kinds.get(code)
     is_asked = row.status == Status.DRAFT and rules.may(context["user"], kind.action)
     return {"twin": with_same_number(kind, row, {}) if is_asked else None, "user": context["user"]}
@@ -98,7 +111,10 @@ def number_warning(context: Any, code: str, row: Any) -> dict[str, Any]:
 def omitted_texts(
     context: template.Context, code: str, row: Model, options: kinds.Options | None = None
 ) -> dict[str, object]:
-    """`{% omitted_texts "letter" letter %}` warns a draft's writer of what its edited layout leaves out."""
+    """Render a warning about the input that a draft's edited layout omits, for users who may issue the draft.
+
+    Usage: `{% omitted_texts "letter" letter %}`.
+    """
     kind = kinds.get(code)
     is_writer = rules.may(context["user"], kind.action)
     return {"warnings": layout_omissions.warnings_of(kind, row, options or {}) if is_writer else []}
@@ -106,31 +122,40 @@ def omitted_texts(
 
 @register.filter
 def as_draft(page: str) -> SafeString:
-    """`{{ fragment|as_draft }}`: a finished page, which has no mark because it is what is approved, with the mark."""
+    """Add the "draft" (下書き) mark to a document's HTML, unless it already has one: `{{ fragment|as_draft }}`.
+
+    The finished HTML has no mark of its own, because it is exactly what gets approved.
+    """
     return SafeString(page if _MARK in page else _SHEET.sub(rf"\g<0>{_MARK}", page, count=1))
 
 
 @register.simple_tag
 def needs_approval() -> bool:
-    """`{% needs_approval as asked %}`: whether the setting asks for any."""
+    """Return whether the municipality's settings require documents to be approved: `{% needs_approval as asked %}`."""
     return approval_mode() != Mode.NONE
 
 
 @register.simple_tag
 def awaits_approval_request(code: str, row: Any) -> bool:
-    """`{% awaits_approval_request "minutes" minutes as is_next %}`: whether 決裁依頼 is the draft's next step."""
+    """Return whether the draft's next step is to request approval (決裁依頼).
+
+    Usage: `{% awaits_approval_request "minutes" minutes as is_next %}`.
+    """
     return awaits_request(code, row)
 
 
 @register.simple_tag
 def variant_warning(fragment: str) -> str:
-    """`{% variant_warning fragment %}`: that a 異体字 of the paper prints in its base form; nothing if none does."""
+    """Render a warning if a variant kanji (異体字) in the document will print in its base form; otherwise nothing.
+
+    Usage: `{% variant_warning fragment %}`.
+    """
     words = glyphs.variant_warning(fragment)
     return words and render_to_string("ui/_note.html", note(words, "warning"))
 
 
 @register.filter
 def title_for(dispatch: Dispatch, user: Any) -> str:
-    """Its title; of a paper about a case only the kind, for who does not see the cases."""
+    """Return the document's title, or only its kind's label if it is about a case that the user may not see."""
     kind = kinds.of(dispatch)
     return dispatch.title if rules.may(user, "view_request_outcome") or kind.desk != OFFICE else kind.label

@@ -1,4 +1,7 @@
-"""Shows a paper's present step (決裁, 発出して印刷 or 送付) on any page. Load with `{% load paper_steps %}`."""
+"""A template tag that shows a document's current step (approval, issue and printing, or sending) on any page.
+
+Load with `{% load paper_steps %}`.
+"""
 
 from urllib.parse import urlencode
 
@@ -20,7 +23,10 @@ register = template.Library()
 
 @register.inclusion_tag("dispatches/_present_step.html", takes_context=True)
 def present_step(context: template.Context, code: str, row: Model, primary: bool = True) -> dict[str, object]:
-    """`{% present_step "council_letter" letter %}`, outside any form. Each button returns to the present page."""
+    """Render the buttons and form for a document's current step. Each button leads back to the current page.
+
+    Usage: `{% present_step "council_letter" letter %}`, outside any form.
+    """
     kind = kinds.get(code)
     request = context["request"]
     key = kind.key_of(row)
@@ -62,7 +68,10 @@ def _number_form(standing: ApprovalState) -> StepForm:
 
 
 def _draft_step(standing: ApprovalState) -> str:
-    """Return "review" where only the page of issue can say or ask what is needed."""
+    """Return the draft's next step: "review", "submit", "issue", or "" while it awaits approval.
+
+    "review" means that only the issue page can show or ask for what is needed.
+    """
     if standing.changes or standing.is_void or standing.may_record or standing.approval == Approval.RETURNED:
         return "review"
     if standing.may_submit:

@@ -1,1 +1,1 @@
-"""The pages of approvals, sendings and the register, and the mixins of the papers' own pages."""
+"""Views for approvals, sendings and the register of issued documents, and mixins for each document's own views."""

@@ -1,4 +1,4 @@
-"""The pages of one Dispatch: the approver's, and those after the issue."""
+"""Views that act on one Dispatch: approving or returning its document, and the actions after the issue."""
 
 from datetime import date
 from typing import Any
@@ -55,13 +55,19 @@ class ApproveDispatchView(DispatchFormView):
         return reverse("home")
 
     def get_next_url(self, result: Any) -> Any:
-        """The next paper that waits, so that each costs its approver one page."""
+        """Return the URL of the next document that awaits this approver, or "home" if there is none.
+
+        This way each approval takes only one page.
+        """
         waiting = rules.permitted(Dispatch.objects.to_approve(), self.user, "approve_dispatch")
         following = waiting.exclude(requested_by=self.user).order_by("pk").first()
         return reverse("approve_dispatch", args=[following.pk]) if following else "home"
 
     def get_shown_rows(self) -> list[Model]:
-        """The paper's fields are named only to those who may open it."""
+        """Return the rows that this page shows: the Dispatch, and its document only if the user may open that.
+
+        This keeps the document's fields from being named to other users.
+        """
         may_read = rules.may_on_all(self.user, kinds.of(self.object).read_action)
         return [self.object, self.paper] if may_read else [self.object]
 
@@ -70,7 +76,8 @@ class ApproveDispatchView(DispatchFormView):
         return submitted_with(self.object, self.paper)
 
     def prepare(self) -> None:
-        self.titles = "、".join(str(member) for member, _ in self.bundle)  # read before the step changes their stage
+        # read now, because the action changes the documents' stage
+        self.titles = "、".join(str(member) for member, _ in self.bundle)
         super().prepare()
 
     def get_own_versions(self) -> dict[str, str]:
@@ -101,7 +108,7 @@ class ApproveDispatchView(DispatchFormView):
             "refusal": next(filter(None, refusals), ""),
             "may_return": dispatch.approval == Approval.REQUESTED or dispatch.stage == Approval.APPROVED,
             "changes": [change for member, row in drafts for change in kind.changes(row, member)],
-            "mark": lambda: marks_of([dispatch]).get(dispatch.pk),  # a desk does not show it
+            "mark": lambda: marks_of([dispatch]).get(dispatch.pk),  # lazy, because a case page does not show it
             "cautions": list(dict.fromkeys(cautions)),
             "twin": next(filter(None, twins), None),
         }
@@ -157,13 +164,13 @@ class RecordSendingView(DispatchFormView):
 
     def get_explanation(self) -> str:
         note = kinds.of(self.object).sending_note(self.paper, self.object)
-        return note if self.route else f"{self.object}　{note}".strip()  # a desk shows the paper itself
+        return note if self.route else f"{self.object}　{note}".strip()  # a case page already shows the document
 
     def get_back_url(self) -> str:
         return return_url(self.request) or super().get_back_url()
 
     def get_next_url(self, result: Dispatch) -> str:
-        is_first = self.object.sent_on is None  # as it was read before the step
+        is_first = self.object.sent_on is None  # self.object was loaded before the sending was saved
         following = kinds.of(self.object).url_after_sending(self.paper) if is_first else ""
         return following or self.get_back_url()
 
@@ -182,7 +189,11 @@ class RecordSendingView(DispatchFormView):
 
     @cached_property
     def warning(self) -> str:
-        """No refusal: it may have left before the change. Without values, which would be a look at the addressee."""
+        """A warning that facts have changed since this unsent document was issued, or "".
+
+        It is not an error, because the document may have been sent before the change. It quotes no values, because
+        showing them would count as an access to the addressee's data.
+        """
         found = kinds.of(self.object).changes_since_issue(self.paper) if self.object.stage == Status.ISSUED else []
         return f"{summary(found)}未送付の場合は送付せず、書類のページで訂正の書類を作成してください。" if found else ""
 
@@ -198,7 +209,8 @@ class RecordSendingView(DispatchFormView):
     @transaction.atomic
     def perform(self, form: SendingForm) -> Dispatch:
         given = form.cleaned_data
-        number = given.get("tracking_number", "")  # only a paper that may go by 書留 has the field
+        # only a document that may go by registered mail (書留) has this field
+        number = given.get("tracking_number", "")
         dispatch: Dispatch = self.call_service(sent_on=given["sent_on"], way=given["way"], tracking_number=number)
         kind = kinds.of(dispatch)
         self.sequel = kind.take_sending_answers(kind.get(dispatch.row), given, self.today, self.user)

@@ -1,4 +1,4 @@
-"""What the papers' own pages of issue and editors mix in."""
+"""Mixins for the views in which each app edits and issues its documents."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -37,7 +37,10 @@ _SUBMITTED = "{kind.approver_label}に決裁を依頼しました。決裁され
 
 
 def ask_approval(request: Any, kind: str, row: Any, options: Options | None = None) -> bool:
-    """決裁依頼, whose result or refusal the next page shows; whether it was made."""
+    """Request approval (決裁依頼) of a draft, and return whether that succeeded.
+
+    The result or the error is added as a message for the next page.
+    """
     with errors_to_message(request):
         submit_paper(kind, row, options=options, on=timezone.localdate(), actor=request.user)
         messages.success(request, _SUBMITTED.format(kind=kinds.get(kind)))
@@ -47,35 +50,38 @@ def ask_approval(request: Any, kind: str, row: Any, options: Options | None = No
 
 
 class IssueMixin(ServiceFormView):
-    """Makes a page of issue from a form whose service takes `particulars`. It dates the paper today and sends nothing.
+    """A mixin that turns a form view, whose service takes `particulars`, into a document's issue page.
 
-    With `?issuing=left` it enters a paper that has already left. Its template extends dispatches/issue_form.html,
-    or includes what that does.
+    By default the document is dated today and no sending is recorded. With `?issuing=left`, the page records a document
+    that was already sent. The template must extend dispatches/issue_form.html, or include the same parts.
 
-    printed_fields  those of the form whose values the paper prints; they are submitted and approved with it
+    printed_fields  the form fields whose values the document prints; they are submitted and approved with it
     """
 
     paper_kind: str
     printed_fields: tuple[str, ...] = ()
     particulars = NO_PARTICULARS
     typed_options: Options | None = None
-    omits_day = False  # whether the service's `issued_on` was taken out of the form
+    omits_day = False  # whether the service's `issued_on` field was removed from the form
 
     @cached_property
     def standing(self) -> ApprovalState:
-        """With what was typed, once the form is valid."""
+        """The draft's `ApprovalState`. Once the form is valid, it reflects the entered `printed_fields`."""
         return ApprovalState.of(kinds.get(self.paper_kind), self.object, self.typed_options)
 
     @cached_property
     def twin(self) -> Dispatch | None:
-        """An issued paper with the same number."""
+        """The Dispatch of an issued document that has the same document number as this draft, or None."""
         standing = self.standing
         is_draft = getattr(self.object, "issued_on", None) is None
         return with_same_number(standing.kind, self.object, standing.options) if is_draft else None
 
     @cached_property
     def issuing(self) -> str:
-        """Return PRINT or LEFT; nothing for a kind that has no PDF to print."""
+        """The issue page's mode: `PRINT` (issue and print) or `LEFT` (record as already sent).
+
+        It is "" for a kind of document that has no PDF.
+        """
         if not self.standing.kind.print_route:
             return ""
         if self.request.method == "POST":
@@ -99,7 +105,7 @@ class IssueMixin(ServiceFormView):
 
     @property
     def is_dated_today(self) -> bool:
-        """An attached PDF bears its own date."""
+        """Whether the document gets today's date when issued. An attached PDF, for example, keeps its own date."""
         kind = self.standing.kind
         return not kind.is_dated_at_issue or kind.may_move_day(self.object)
 
@@ -114,7 +120,8 @@ class IssueMixin(ServiceFormView):
         sent = self.request.POST
         if AS_OFFERED in (sent.get(ISSUING), sent.get(SUBMIT)):
             form.data = {name: form.get_initial_for_field(field, name) for name, field in form.fields.items()}
-            if NUMBER in sent and self.standing.approval not in SUBMITTED:  # an older tab must not undo a 決裁
+            # a stale tab must not void an approval by changing the number
+            if NUMBER in sent and self.standing.approval not in SUBMITTED:
                 form.data[NUMBER] = sent[NUMBER]
             if SUBMIT in sent:
                 form.data[SUBMIT] = AS_OFFERED
@@ -151,7 +158,10 @@ class IssueMixin(ServiceFormView):
             form.fields["approved_on"].help_text = f"併せて決裁を受けた「{lead}」の記録から入力しています。"
 
     def _bundle_context(self) -> dict[str, Any]:
-        """Show every paper whose approval this page asks for or records."""
+        """Return the template context that shows every document whose approval this page requests or records.
+
+        It is empty if there is only one document.
+        """
         kind = self.standing.kind
         bundle = kind.to_submit(self.object) if self.standing.is_missing else [self.object]
         if len(bundle) == 1:
@@ -164,7 +174,10 @@ class IssueMixin(ServiceFormView):
         return "決裁の前に発出する場合は、空欄にして後で記録します。" if self.standing.may_go_first else ""
 
     def prepare(self) -> None:
-        """An approval lapses outside the service, whose refusal would roll the notifications back."""
+        """Prepare the view and, on a POST, clear the draft's approval if a change has voided it.
+
+        This happens outside the service, because an error there would roll back the notifications.
+        """
         super().prepare()
         standing = ApprovalState.of(kinds.get(self.paper_kind), self.object) if self.request.method == "POST" else None
         if standing and standing.dispatch.approval == Approval.APPROVED and standing.is_void:
@@ -216,7 +229,7 @@ class IssueMixin(ServiceFormView):
         return super().get_success_message(result)
 
     def _sending_url(self) -> str:
-        """Return where a paper that was just issued is printed, and its sending entered."""
+        """Return the URL for printing a newly issued document and recording its sending, or "" if none applies."""
         kind = self.standing.kind
         if not (self.prints and kind.ways):
             return ""
@@ -258,7 +271,11 @@ class IssueMixin(ServiceFormView):
 
 
 def _ask_about_glyphs_if_missing(form: forms.BaseForm, page: str) -> None:
-    """A refusal keeps the question, since the printing may have found what the preview does not show."""
+    """Remove the form's `allow_missing` checkbox unless the document has characters that cannot be printed.
+
+    The checkbox also stays if it is ticked or the form has a non-field error, because printing may have found
+    characters that the preview does not show.
+    """
     if "allow_missing" not in form.fields or form.non_field_errors() or form["allow_missing"].data:
         return
     if not glyphs.blocking(glyphs.missing(page)):
@@ -266,9 +283,9 @@ def _ask_about_glyphs_if_missing(form: forms.BaseForm, page: str) -> None:
 
 
 class SubmitMixin(ServiceFormView):
-    """For an editor that leads on to the page of issue: one button saves the draft and asks for its approval.
+    """A mixin for a draft's edit view, which lets one button save the draft and request its approval.
 
-    Its template includes dispatches/_save_buttons.html.
+    The template must include dispatches/_save_buttons.html.
     """
 
     paper_kind: str

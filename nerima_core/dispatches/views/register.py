@@ -1,4 +1,4 @@
-"""発出簿."""
+"""The list view of the register of issued documents (発出簿)."""
 
 from collections.abc import Iterable
 from typing import Any

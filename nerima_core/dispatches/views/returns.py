@@ -1,4 +1,4 @@
-"""A case has one page for whatever came back by post, which asks what it was."""
+"""The view in which a user records which of a case's mailed items came back undelivered."""
 
 from collections.abc import Callable, Iterator
 from datetime import date
@@ -15,7 +15,10 @@ from nerima_core.web.service_views import ServiceFormView
 
 
 class Posting(NamedTuple):
-    """`record_return` takes `returned_on`, `on` and `actor`."""
+    """A mailed item of a case that can be recorded as having come back undelivered.
+
+    `record_return` takes the keyword arguments `returned_on`, `on` and `actor`.
+    """
 
     key: str
     name: str
@@ -24,7 +27,10 @@ class Posting(NamedTuple):
 
 
 class CaseReturnView(ServiceFormView):
-    """Offer the sent papers of `paper_kind` whose case is the view's object. A subclass may add other postings."""
+    """A view for recording that one of a case's sent documents of `paper_kind` came back undelivered (返戻).
+
+    The case is the view's object. A subclass may add other mailed items.
+    """
 
     paper_kind: str
     form_class = ReturnForm

@@ -1,8 +1,9 @@
-"""From files as offices keep them to the rows of a register, with a fate for every cell (docs/import.md).
+"""Turns spreadsheets as offices keep them into a register's rows, with an outcome for every cell (docs/import.md).
 
-`operations` are what can be said of a range; `layouts` holds what is said of a sheet, by the clerk and
-by `proposals`; `entries` follows it and knows no layout of its own; `values` resolves 同上 and tick boxes; `books` runs
-them over the files; `checks` hands the entries to their register. `fates` and `open_cells` prepare the review page.
+`operations` defines what can be applied to a cell range. `cell_markings` stores the operations of a sheet, from the
+clerk and from `table_detection`. `entries` builds entries from those markings alone. `cell_cleanup` resolves ditto
+marks (同上) and checkboxes. `workbook_reader` runs these steps over the files, and `checks` passes the entries to their
+register. `cell_outcomes` and `unresolved_cells` prepare the review page.
 """
 
 from nerima_core.exchange.importing.checks import check, digest, interpret, read, read_all

@@ -1,4 +1,7 @@
-"""The habits of hand-kept tables, resolved before a register reads a cell: 同上, dashes, tick boxes, date serials."""
+"""Resolves the shorthand of hand-kept tables before a register reads a cell.
+
+That covers ditto marks (同上), dashes, checkboxes and Excel date serials.
+"""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -24,14 +27,15 @@ _NO_DAY = frozenset({"なし", "無し", "無", "該当なし"})
 _BOX = re.compile(f"([{TICKED}{UNTICKED}])([^{TICKED}{UNTICKED}]*)")
 _MARKS = frozenset([*f"○〇◯●◎レ{TICKED}", "有", "有り", "あり"])
 _CROSSES = frozenset([*f"×✕{UNTICKED}", "無", "無し", "なし"])
-_SERIAL = re.compile(r"(?<![^\n～〜~])([1-6]\d{4})(?:\.\d+)?(?![^\n～〜~])")  # 1927 to 2091; also a period's end
+# date serials of 1927 to 2091, also as either end of a period
+_SERIAL = re.compile(r"(?<![^\n～〜~])([1-6]\d{4})(?:\.\d+)?(?![^\n～〜~])")
 _AS_OF = re.compile(r"[（(][^（()）]+(?:現在|時点)[)）]$")
 _DAY_PARTS = ["年", "月", "日"]
 _SERIAL_ZERO = date(1899, 12, 30)
 
 
 class Tidier:
-    """Turns the records of one block from the file's headings to the register's, and tidies their cells."""
+    """A cleaner for one block's records, which rekeys their cells from the file's headings to the register's."""
 
     def __init__(self, sources: Sequence[SourceColumn], headings: Headings) -> None:
         self.sources: dict[str, list[SourceColumn]] = {}
@@ -45,7 +49,10 @@ class Tidier:
         self.dittos = 0
 
     def tidy(self, record: Record) -> None:
-        """In place; the records come in the file's order."""
+        """Rekey the record's cells to the register's headings and clean them up, in place.
+
+        Call this for the records in file order, because a ditto mark refers to an earlier row.
+        """
         cells, typed = {}, {}
         self._split_nested(record)
         for label, sources in self.sources.items():
@@ -69,7 +76,10 @@ class Tidier:
         record.cells, record.typed = cells, typed
 
     def _split_nested(self, record: Record) -> None:
-        """A question that a form prints within another's box, as 令第21条第7項 within 個人情報ファイルの種別."""
+        """Move a question that is printed inside another question's cell into a cell of its own.
+
+        An example is 令第21条第7項 inside 個人情報ファイルの種別.
+        """
         for label, sources in self.choices:
             text = record.cells.get(sources[0].heading, "")
             if "\n" not in text:
@@ -108,7 +118,10 @@ class Tidier:
         return above
 
     def cell(self, column: Column, text: str, remarks: list[Remark]) -> str:
-        """`text` as the column's widget reads it."""
+        """Return `text` cleaned up for the column's widget, and append notes on the changes to `remarks`.
+
+        This normalizes characters, blanks a lone dash, and resolves date serials and checkboxes.
+        """
         if (usual := normalised(text, column.kind)) != text:
             words = f"「{text[:60]}」は、注の記号を除き、文字を通常のものにして「{usual[:60]}」と読みました。"
             remarks.append(Remark(column.label, words))
@@ -120,13 +133,13 @@ class Tidier:
             text = _day(column, short, remarks)
         elif ticks.marked(short):
             text = _ticked(column, short, remarks)
-        elif column.kind is ValueKind.CHOICE:  # 「有・」 is left where 無 is struck out or deleted
+        elif column.kind is ValueKind.CHOICE:  # 「有・」 remains if 無 was struck through or deleted
             text = short.strip("・･／/、 　") or text
         return text
 
 
 def words_to_choose(cells: Iterable[str], *, is_multiple: bool) -> list[str]:
-    """Return the choices that a column's cells name, each once."""
+    """Return the distinct choice labels that occur in a column's cells, ignoring ditto marks and dashes."""
     found: dict[str, str] = {}
     for cell in cells:
         if boxes := _BOX.findall(cell):
@@ -142,7 +155,11 @@ def words_to_choose(cells: Iterable[str], *, is_multiple: bool) -> list[str]:
 
 
 def _joined(column: Column, sources: Sequence[SourceColumn], texts: Sequence[str], record: Record) -> str:
-    """Several columns as one cell; a ○ stands for the heading above it. Figures and days are never run together."""
+    """Combine the texts of several file columns into one cell. A mark such as ○ is replaced by its column's heading.
+
+    Separate year, month and day columns form one date. Otherwise, several values for a single-value column are recorded
+    as an error on `record`.
+    """
     if column.widget.takes_parts:
         texts = [{"1": "○", "0": "×"}.get(text, text) for text in texts]
     said = [

@@ -1,6 +1,7 @@
-"""What is said of the cells of a sheet: the reader's proposals, and over them the clerk's operations.
+"""Tracks how a sheet's cells are marked (heading, excluded and so on), by automatic detection and by the clerk.
 
-A set of cells is a bit mask for each row, so that a long sheet costs an integer a row.
+The clerk's operations override the detected ones. A set of cells is stored as one bit mask per row, so a long sheet
+costs only one integer per row.
 """
 
 import re
@@ -18,32 +19,37 @@ from nerima_core.exchange.options import LeftOut
 from nerima_core.exchange.questions import Question, digest
 from nerima_core.exchange.rows import Omitted, Record, RowLocation, SourceColumn
 
-MOST_TURNED = 1_000  # rows that one swap makes columns of
-Marks = dict[str, dict[int, int]]  # kind → row → the mask of its cells
+MOST_TURNED = 1_000  # the most rows that one swap may transpose into columns
+Marks = dict[str, dict[int, int]]  # operation kind → row number → bit mask of the marked cells
 
 
 def filled(row: SheetRow) -> list[int]:
-    """The positions of the cells with content."""
+    """Return the column positions of the row's non-blank cells."""
     return [at for at, cell in enumerate(row.cells) if cell.strip()]
 
 
 def summary(row: SheetRow, mask: int = -1) -> str:
-    """Enough of a row, or of some of its cells, to know it by."""
+    """Return a preview of up to 80 characters of the row's text, from the cells in the bit mask `mask`."""
     return "　".join(" ".join(row.cells[at].split()) for at in filled(row) if mask >> at & 1)[:80]
 
 
 def likenesses(row: SheetRow) -> tuple[str, str]:
-    """What finds a row again wherever it stands: its text (of a short row without figures), and its filled columns."""
+    """Return two hashes that identify a row regardless of its position: of its text, and of its filled columns.
+
+    Digits are ignored in the text of a row with fewer than three filled cells.
+    """
     positions = filled(row)
     text = name_key("\0".join(row.cells[at] for at in positions))
     return digest(re.sub(r"\d+", "", text) if len(positions) < 3 else text), digest(*map(str, positions))
 
 
 class Layout:
-    """One sheet. `name` is as `RowLocation.sheet`; `why` says that all of it is left out.
+    """One sheet of an import, with the markings that say how each of its cells is read.
 
-    steps   what was applied, with concrete ranges: (operation, why it leaves out, whether the reader proposed it)
-    lasting the clerk's operations as they hold for another file of this shape
+    name    the sheet's name, as in `RowLocation.sheet`
+    why     the reason why the whole sheet is excluded, or None
+    steps   the applied operations with concrete ranges: (operation, reason for exclusion, whether it was detected)
+    lasting the clerk's operations, generalized for another file of the same shape
     """
 
     def __init__(self, name: str, book: Book, sheet: Sheet, operations: Sequence[Operation]) -> None:
@@ -58,11 +64,14 @@ class Layout:
         self.lasting: list[Operation] = []
         self.areas: list[Area] = []
         self.why: LeftOut | None = None
-        self.doubt: Question | None = None  # about its shape
+        self.doubt: Question | None = None  # a question about the sheet's shape
 
     @property
     def is_form(self) -> bool | None:
-        """The clerk's last word on whether the sheet is a 単票, unless a swap or an undo of all has followed."""
+        """Whether the clerk last marked the sheet as a single-record form (単票).
+
+        None if the clerk has not said, or has since swapped the whole sheet or undone all operations.
+        """
         said = [
             one
             for one in self.operations
@@ -71,22 +80,22 @@ class Layout:
         return not said[-1].undoes if said and said[-1].kind == OperationKind.FORM else None
 
     def within(self, cells: Range) -> list[SheetRow]:
-        """The rows that a range touches."""
+        """Return the sheet's rows whose numbers lie within the range."""
         return self.rows[bisect_left(self.numbers, cells.top) : bisect_right(self.numbers, cells.bottom)]
 
     def mask(self, kind: str, number: int) -> int:
-        """The cells of a row for which an operation holds."""
+        """Return the bit mask of the cells in row `number` to which the operation `kind` currently applies."""
         said = self.proposed[kind].get(number, 0) | self.applied[kind].get(number, 0)
         return said and said & ~self.undone[kind].get(number, 0)
 
     def why_left(self, number: int, at: int) -> LeftOut:
-        """Of a cell that is left out."""
+        """Return the reason why the excluded cell in row `number`, column `at` is left out of the import."""
         if self.applied[OperationKind.LEAVE].get(number, 0) >> at & 1:
             return LeftOut.CHOSEN
         return LeftOut.HIDDEN if at in self.sheet.hidden_columns else self.reasons.get(number, LeftOut.TITLE)
 
     def propose(self, kind: OperationKind, cells: Range, why: LeftOut = LeftOut.TITLE) -> None:
-        """The reader's word, which the clerk's overrules."""
+        """Mark a range with an automatically detected operation, which the clerk's operations can override."""
         self.steps.append((Operation(kind, cells, self.name), why, True))
         marks, mask = self.proposed[kind], cells.mask
         for row in self.within(cells):
@@ -95,7 +104,10 @@ class Layout:
                 self.reasons[row.number] = why
 
     def divide(self, proposed: Sequence[Range]) -> None:
-        """Settle which rows are swapped, and then apply the clerk's other operations."""
+        """Split the sheet into normal and transposed areas, and then apply the clerk's other operations.
+
+        `proposed` are the ranges that were detected as transposed; the clerk's swaps override them.
+        """
         bands = list(proposed)
         for one in self.operations:
             if one.kind == OperationKind.FORM:
@@ -130,9 +142,10 @@ class Layout:
                     yield _common(area.range_of(number, number), one.range)
 
     def _apply(self, one: Operation) -> None:
-        """A cell is a heading, left out, or part of an entry: saying one undoes the others.
+        """Apply one of the clerk's operations to its range.
 
-        But a row or column that the clerk has left out stays so where a range only crosses it.
+        A cell is a heading, excluded, or part of an entry, so marking it as one overrides the others. But a row or
+        column that the clerk has excluded stays excluded if the range merely crosses it.
         """
         self.steps.append((one, LeftOut.CHOSEN, False))
         if one.undoes:
@@ -161,7 +174,11 @@ class Layout:
                     loses[kind][row.number] = loses[kind].get(row.number, 0) & ~mask
 
     def _lasting(self, one: Operation) -> Operation:
-        """The next file has other rows in these places: a range stays only where it is a part of the shape."""
+        """Generalize an operation so that it can be applied to the next file of the same shape.
+
+        That file will have other rows in these positions, so a fixed range is kept only if it is part of the table's
+        structure. Other rows are matched by their content.
+        """
         cells, rows = one.range, self.within(one.range)
         area = next((area for area in self.areas if rows and area.rows[-1].number >= rows[0].number), None)
         if area is None or one.like or one.kind in (OperationKind.HEADING, OperationKind.FORM):
@@ -183,7 +200,10 @@ class Layout:
         return replace(one, range=anywhere, like=tuple(like)) if like else one
 
     def omitted(self) -> list[Omitted]:
-        """What is left out: each whole row, and the cells of any other range together."""
+        """Return the excluded content, in row order: one item per whole row, and one for each other excluded range.
+
+        An excluded sheet gives a single item.
+        """
         if self.why:
             return [Omitted(RowLocation(self.name, 0), self.why, summary(self.rows[0]))]
         found, told = [], defaultdict[int, int](int)
@@ -208,17 +228,19 @@ def _overlap(one: Range, other: Range) -> bool:
 
 def _common(one: Range, other: Range) -> Range:
     left = max(one.left, other.left)
-    right = max(left - 1, min(one.right, other.right))  # an empty mask where they share no column
+    right = max(left - 1, min(one.right, other.right))  # gives an empty mask if the ranges share no column
     return Range(max(one.top, other.top), left, min(one.bottom, other.bottom), right)
 
 
 class Area:
-    """Rows of a sheet that are read in one direction. Numbers and positions are those of `view`.
+    """Consecutive rows of a sheet that are read in one direction, normal or transposed.
 
-    strays  the rows that are neither an entry nor surely the rest of one
-    guesses row → the question about a proposal that no other row bears out
-    bands   row → the department that a title in it says, if any; 0 stands before all
-    lines   row → the entry that it went into, and the column of each of its cells
+    Row numbers and column positions refer to `view`.
+
+    strays  the rows that are neither an entry nor clearly the continuation of one
+    guesses row → a question about a detected operation that no other row confirms
+    bands   row → the department that a title in that row names, if any; row 0 applies from the start
+    lines   row → the entry that the row went into, and the source column of each of its cells
     """
 
     def __init__(self, layout: Layout, rows: list[SheetRow], *, is_turned: bool = False) -> None:
@@ -231,7 +253,7 @@ class Area:
 
     @cached_property
     def view(self) -> list[SheetRow]:
-        """The rows as they are read: where swapped, column A is row 1."""
+        """The area's rows in reading order. In a transposed area, column A becomes row 1."""
         if not self.is_turned:
             return self.rows
         numbers = [row.number for row in self.rows]
@@ -246,34 +268,34 @@ class Area:
 
     @cached_property
     def likenesses(self) -> dict[int, tuple[str, str]]:
-        """Of each row."""
+        """A dict from each row number in `view` to the hashes of that row's text and of its filled columns."""
         return {row.number: likenesses(row) for row in self.view}
 
     def cell(self, number: int, at: int) -> tuple[int, int]:
-        """The row and the column of the sheet."""
+        """Convert a row number and position in the area's `view` to the (row, column) in the original sheet."""
         return (self.rows[at].number, number - 1) if self.is_turned else (number, at)
 
     def range_of(self, first: int, last: int, at: int | None = None) -> Range:
-        """In the sheet: whole rows of the view, or one position of them."""
+        """Return the sheet range for the view's rows `first` to `last`, limited to the position `at` if it is given."""
         if not self.is_turned:
             return Range(first, at or 0, last, LAST_COLUMN if at is None else at)
         return Range(self.rows[at or 0].number, first - 1, self.rows[-1 if at is None else at].number, last - 1)
 
     def mask(self, kind: str, number: int) -> int:
-        """As `Layout.mask`."""
+        """Return the bit mask of the cells in the view's row `number` to which the operation `kind` applies."""
         if not self.is_turned:
             return self.layout.mask(kind, number)
         return sum((self.layout.mask(kind, row.number) >> number - 1 & 1) << at for at, row in enumerate(self.rows))
 
     def without_left(self, row: SheetRow) -> SheetRow:
-        """Without the cells that are left out."""
+        """Return the row with its excluded cells blanked."""
         if not (left := self.mask(OperationKind.LEAVE, row.number)):
             return row
         cells = ["" if left >> at & 1 else cell for at, cell in enumerate(row.cells)]
         return replace(row, cells=cells, covered={at: one for at, one in row.covered.items() if not left >> at & 1})
 
     def shown(self) -> list[SheetRow]:
-        """The rows of which anything is left."""
+        """Return the area's rows with their excluded cells blanked, skipping rows that are then empty."""
         return [row for row in map(self.without_left, self.view) if any(map(str.strip, row.cells))]
 
 

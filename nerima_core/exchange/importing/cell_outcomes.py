@@ -1,4 +1,4 @@
-"""The fate of every cell with content, and the sheets in parts that a page can draw."""
+"""Works out the import outcome of every non-empty cell, and splits the sheets into parts for the review page."""
 
 from bisect import bisect_right
 from collections import Counter
@@ -18,13 +18,13 @@ from nerima_core.exchange.importing.workbook_reader import ParsedImport
 from nerima_core.exchange.options import LeftOut
 from nerima_core.exchange.rows import Record, RowLocation, SourceColumn
 
-MOST_ROWS = 120  # of a part; it ends sooner with its page of entries
-SHOWN = 120  # characters of a cell
-_GUESS = "?"  # among the headings in doubt: only the row that was guessed at is
+MOST_ROWS = 120  # rows per part; a part ends sooner if its page of entries ends
+SHOWN = 120  # characters that are shown of each cell
+_GUESS = "?"  # used in place of a doubted heading: only the row that was guessed at is in doubt
 
 
 class CellOutcome(models.TextChoices):
-    """What becomes of a cell."""
+    """What an import does with a cell: stores it, reads it as a heading, excludes it, or leaves it unresolved."""
 
     STORED = "in", "取込み"
     HEADING = "head", "見出し"
@@ -33,7 +33,7 @@ class CellOutcome(models.TextChoices):
 
 
 class Cell(NamedTuple):
-    """`words` are the field that stores it, or why it is left out."""
+    """A non-empty cell with its import outcome. `words` names the field that stores it, or says why it is excluded."""
 
     at: int
     fate: CellOutcome
@@ -43,7 +43,7 @@ class Cell(NamedTuple):
 
 
 class Spot(NamedTuple):
-    """A cell: the sheet's position among all, and its row and column."""
+    """The address of a cell in an import: the index of its sheet, its row and its column."""
 
     sheet: int
     row: int
@@ -54,10 +54,12 @@ class Spot(NamedTuple):
 
 
 class Fates:
-    """Of all sheets, once their entries are checked. Without `drafts` a cell is open only for want of a field.
+    """The import outcomes of all cells in all sheets, computed after the entries have been checked.
 
-    spots     an entry's place → the register's heading → its first cell
-    unplaced  the file's heading → the first of its open cells, and how many they are
+    Without `drafts`, a cell is unresolved only if it is not mapped to a field.
+
+    spots     an entry's location → register heading → the address of its first cell
+    unplaced  file heading → the address of its first unresolved cell, and the number of such cells
     """
 
     def __init__(self, found: ParsedImport, drafts: Sequence[Draft]) -> None:
@@ -90,7 +92,7 @@ class Fates:
             self.unplaced[cell.source.heading] = (first, count + 1)
 
     def rows_of(self, layout: Layout) -> Iterator[tuple[SheetRow, list[Cell]]]:
-        """Each row with the fates of its cells."""
+        """Yield each row of the sheet with the import outcomes of its non-empty cells."""
         if layout.why:
             yield from (
                 (row, [Cell(at, CellOutcome.LEFT_OUT, layout.why.label) for at in filled(row)]) for row in layout.rows
@@ -128,9 +130,10 @@ class Fates:
         return Cell(at, CellOutcome.STORED, source.target, record, source)
 
     def origin(self, draft: Draft, values: Mapping[str, str]) -> dict[str, Any]:
-        """What the page needs to correct a row; of its texts only those that `values` does not repeat.
+        """Return the JSON data on a row's origin in the file, which the review page needs for correcting the row.
 
-        cells  heading → [its cell, the file's text, the text that was read]
+        Its "cells" maps each heading to [cell address, the file's text, the text as read]. A text that equals the one
+        in `values` is replaced by None.
         """
         record, spots = draft.record, self.spots.get(draft.record.place, {})
         cells = {}
@@ -147,7 +150,10 @@ class Fates:
         return {"place": place, "spot": spot, "cells": cells} | {name: value for name, value in said.items() if value}
 
     def parts(self) -> Iterator[dict[str, Any]]:
-        """The fields of each ImportSheetPart, and the `page` of its entries."""
+        """Split the sheets into parts for the review page, and yield each part's ImportSheetPart fields as a dict.
+
+        The dict also has the `page` on which the part's entries are listed.
+        """
         page = 1
         for index, layout in enumerate(self.layouts):
             rows: list[tuple[SheetRow, list[Cell]]] = []
@@ -189,7 +195,10 @@ def _part(index: int, page: int, layout: Layout, rows: list[tuple[SheetRow, list
 def _drawn(
     row: SheetRow, cells: list[Cell], width: int, spans: Mapping[tuple[int, int], Merge], numbers: list[int]
 ) -> list[list[Any]]:
-    """[position, text, fate, words, columns, rows] of each <td>; a merge that began in another part is empty cells."""
+    """Return [position, text, outcome, label, colspan, rowspan] for each <td> of the row.
+
+    A merged range that began in an earlier part is rendered as empty cells.
+    """
     fates, drawn = {cell.at: cell for cell in cells}, []
     for at in range(width):
         if at in row.covered and row.covered[at].merge.top >= numbers[0]:

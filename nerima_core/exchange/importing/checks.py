@@ -1,4 +1,7 @@
-"""取込みの確認: from files to what they would do to a register. Nothing is written here, and nothing is kept."""
+"""The dry run of an import (取込みの確認): reads files and works out what they would change in a register.
+
+Nothing is written or stored here.
+"""
 
 import hashlib
 import json
@@ -20,12 +23,12 @@ from nerima_core.history.errors import DomainError
 
 
 def read(name: str, content: bytes) -> Book:
-    """`read_all` for one file."""
+    """Read one uploaded file into a `Book` of sheets. Raises Unreadable."""
     return read_all([(name, content)])[0]
 
 
 def read_all(files: Sequence[tuple[str, bytes]]) -> list[Book]:
-    """The sheets of each (name, content). Raises Unreadable with the words of common.tables."""
+    """Read each (name, content) pair into a `Book` of sheets. Raises Unreadable with the TableError's message."""
     books, named, budget = [], "", Budget()
     try:
         limits.check_files([len(content) for _, content in files])
@@ -38,7 +41,7 @@ def read_all(files: Sequence[tuple[str, bytes]]) -> list[Book]:
 
 
 def interpret(register: Register, books: Sequence[Book], options: Options) -> ParsedImport:
-    """The entries of the files under the register's headings. Raises Unreadable."""
+    """Parse the files' sheets into entries that are keyed by the register's headings. Raises Unreadable."""
     if not any(sheet.rows for book in books for sheet in book.sheets):
         raise Unreadable("表にデータがありません。")
     try:
@@ -56,7 +59,10 @@ def check(
     locking: bool = False,
     step: Step = no_step,
 ) -> tuple[RegisterResource, Checked]:
-    """確認: the drafts of every row, and the resource that can write them. Raises a DomainError where none can be."""
+    """Validate a table against a register without saving; return the resource that can write it, and the checked rows.
+
+    Raises a DomainError if no row can be checked, for example because required columns are missing.
+    """
     options = options or Options()
     found = table if isinstance(table, ParsedImport) else interpret(register, [table], options)
     if found.refusals:
@@ -76,7 +82,10 @@ def check(
 
 
 def digest(checked: Checked) -> str:
-    """What a person has seen, as one word: the same file on the same register has the same."""
+    """Return a hash of the check result that the user reviews.
+
+    The same file on an unchanged register gives the same hash.
+    """
     seen = hashlib.sha256()
     for draft in checked.drafts:
         seen.update(json.dumps(_seen(draft), ensure_ascii=False).encode())

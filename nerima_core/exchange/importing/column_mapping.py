@@ -1,4 +1,4 @@
-"""Which column of a register a file's heading means."""
+"""Maps the column headings of an imported file to a register's columns."""
 
 import difflib
 import re
@@ -12,8 +12,8 @@ from nerima_core.exchange.importing.synonyms import gist
 from nerima_core.exchange.rows import ASIDE, SUGGESTED, SourceColumn
 
 CHOSEN, EXACT, SYNONYM, GUESSED, SERIAL = "chosen", "exact", "synonym", "guessed", "serial"
-ALIKE = "alike"  # a heading of the register in other words
-# verdict → its words, look and icon as a chip
+ALIKE = "alike"  # a differently worded heading of the register
+# verdict → the label, kind and icon of its badge
 VERDICTS = {
     CHOSEN: ("指定", "ok", "check"),
     EXACT: ("一致", "ok", "check"),
@@ -25,7 +25,7 @@ VERDICTS = {
     ASIDE: ("対応なし", "", ""),
 }
 _RANKS = [CHOSEN, EXACT, SYNONYM, ALIKE, GUESSED]
-LONGEST = 120  # characters; what is longer is a value
+LONGEST = 120  # in characters; a longer text is a value, not a heading
 _LONGEST_ALIKE = 30
 _SPELLINGS = {"及ビ": "オヨビ", "又ハ": "マタハ", "政令": "令", "年月日": "日", "取リ扱ウ": "取扱", "取扱イ": "取扱"}
 _ORNAMENTS = re.compile(
@@ -40,7 +40,10 @@ _SENSITIVE = re.compile("要配慮|要注意|センシティブ|機微|病歴|�
 
 @lru_cache(maxsize=4096)
 def heading_key(text: str) -> str:
-    """Headings that differ in width, blanks, numbering, footnotes, の and 及び/および have the same key."""
+    """Normalize a column heading for comparison.
+
+    Character width, spaces, numbering, footnotes, の and spellings such as 及び/および are ignored.
+    """
     key = name_key(re.sub(r"^\d{1,2}\s+(?=\D)", "", text))
     for spelling, usual in _SPELLINGS.items():
         key = key.replace(spelling, usual)
@@ -48,17 +51,17 @@ def heading_key(text: str) -> str:
 
 
 def is_scaled(heading: str) -> bool:
-    """Whether a heading says that its figures are in hundreds or thousands."""
+    """Return whether a column heading says that its figures are in hundreds, thousands or ten thousands."""
     return bool(_SCALE.search(heading_key(heading)))
 
 
 def looks_sensitive(heading: str) -> bool:
-    """Whether a heading speaks of 要配慮個人情報."""
+    """Return whether a column heading suggests sensitive personal information (要配慮個人情報)."""
     return bool(_SENSITIVE.search(heading))
 
 
 class Headings:
-    """The headings of one register, with those that the user has matched."""
+    """A matcher from a file's column headings to one register's columns, which includes the user's own mappings."""
 
     def __init__(self, columns: Sequence[Column], chosen: Mapping[str, str]) -> None:
         self.columns = {column.label: column for column in columns}
@@ -71,20 +74,23 @@ class Headings:
         for key, (label, _) in self.known.items():
             labels[gist(key)].add(label)
         self.alike = {key: same.pop() for key, same in labels.items() if len(same) == 1 and key}
-        self._nearest = cache(self._find_nearest)  # a header may stand again on each printed page
+        self._nearest = cache(self._find_nearest)  # cached, because a header may be repeated on each printed page
         self.chosen = {}
         for heading, label in chosen.items():
             if not label or label in self.columns:
                 self.chosen[name_key(heading)] = label
-            elif heading_key(label) in self.known:  # a custom field that was renamed since the choice
+            elif heading_key(label) in self.known:  # the custom field was renamed after the user chose it
                 self.chosen[name_key(heading)] = self.known[heading_key(label)][0]
 
     def label_of(self, text: str) -> str:
-        """The register's heading that one cell means; empty for none."""
+        """Return the register heading that a single cell's text matches, or "" if there is none."""
         return self.find((text,))[0]
 
     def find(self, parts: Sequence[str], suffix: str = "") -> tuple[str, str]:
-        """The register's heading and the verdict, for a heading of one or more rows."""
+        """Return the register heading that matches a file heading ("" if none does), and the verdict on how it matched.
+
+        `parts` has the heading's text from each header row.
+        """
         if not parts or max(map(len, parts)) > LONGEST:
             return "", ASIDE
         for text in ("／".join(parts), parts[-1]):
@@ -94,11 +100,11 @@ class Headings:
             return parts[-1], EXACT
         keys = [heading_key(part) for part in parts]
         together = ["".join(keys), "".join(reversed(keys))]
-        # 「開示請求等を受理する組織／名称」 is the organisation's name, and not the file's.
+        # Try exact matches first: 「開示請求等を受理する組織／名称」 is the organization's name, not the file's.
         alone = [key for key in reversed(keys) if self.known.get(key, ("", ""))[1] == EXACT]
         alone += keys[::-1]
         if _SCALE.search(keys[-1]):
-            return "", ASIDE  # its figures would be read a thousand times too small
+            return "", ASIDE  # scaled figures would be read too small, e.g. by a factor of 1,000
         tried = dict.fromkeys((*together, *alone, *(_BRACKETS.sub("", key) for key in alone)))
         for key in tried:
             if key in self.known:
@@ -113,23 +119,26 @@ class Headings:
         return named[0] if named else self.alike.get(gist(key), "")
 
     def label_by_values(self, texts: Sequence[str]) -> str:
-        """The register's heading for a column without one, where its values leave no doubt, as years do."""
+        """Return the register heading whose value pattern (years, for example) matches all `texts`, or "".
+
+        This identifies a column that has no heading.
+        """
         telling = [(label, one.widget.pattern) for label, one in self.columns.items() if one.widget.pattern]
         return next((label for label, pattern in telling if texts and all(map(pattern.fullmatch, texts))), "")
 
     def label_by_both(self, heading: str, texts: Sequence[str]) -> str:
-        """The register's heading for one that says too little by itself, as 「対象」 does, where all values agree."""
+        """Return the register heading whose hint matches both a vague `heading` (「対象」) and all `texts`, or ""."""
         for label, column in self.columns.items():
             if column.hint and column.hint[0].search(heading) and texts and all(map(column.hint[1].fullmatch, texts)):
                 return label
         return ""
 
     def score(self, headings: Iterable[Sequence[str]]) -> int:
-        """How many of the register's columns they name."""
+        """Return how many different register columns the given file headings match."""
         return len({self.find(parts)[0] for parts in headings} - {""})
 
     def match(self, sources: Sequence[SourceColumn]) -> None:
-        """Set the target and verdict of each."""
+        """Map each file column to a register column, setting its `target`, `verdict` and `suggestion` in place."""
         rivals: dict[str, list[SourceColumn]] = defaultdict(list)
         for source in sources:
             source.target, source.verdict = self.find(source.parts, source.suffix)
@@ -151,7 +160,7 @@ class Headings:
                 free.remove(label)
 
     def twice(self, sources: Sequence[SourceColumn]) -> list[str]:
-        """What is wrong where a heading of the register stands again, and nobody has said which column holds."""
+        """Return an error message for each mapped heading that occurs more than once, unless the user has mapped it."""
         counts = Counter((one.parts, one.target) for one in sources if one.target and one.verdict != CHOSEN)
         words = "見出し「{}」が{}列あります。取り込まない列を除外してください。"
         return [words.format("／".join(parts), count) for (parts, _), count in counts.items() if count > 1]
@@ -163,12 +172,16 @@ class Headings:
 
 
 def _split(pair: list[SourceColumn], other: str) -> list[SourceColumn]:
-    """Of two departments or businesses one uses and one holds. Takes the holder out; a guess where no heading says."""
+    """Reassign one of two columns with the same target to the counterpart `other`, and return it in a list.
+
+    Of two department or activity columns, one is for the user of the data and one for its holder. The holder's column
+    is removed from `pair`; it is a guess if the headings do not say which it is. Return [] if no column is reassigned.
+    """
     free = [source for source in pair if source.verdict != CHOSEN]
     holders = [source for source in free if _HOLDS.search(source.heading)]
     holders = holders or [source for source in free if not _USES.search(source.heading)]
     if not holders or (pair[0].parts[0] == pair[1].parts[0] and len(holders) > 1 and pair[0].parts != pair[1].parts):
-        return []  # as 部 and 課 under one heading
+        return []  # such as division (部) and section (課) under one shared heading
     holder = holders[-1]
     holder.target, holder.verdict = other, SYNONYM if len(holders) == 1 else GUESSED
     pair[:] = [source for source in pair if source is not holder]
@@ -176,7 +189,10 @@ def _split(pair: list[SourceColumn], other: str) -> list[SourceColumn]:
 
 
 def _settle(rivals: list[SourceColumn]) -> None:
-    """Of several columns for one target the best is taken, with those under the same upper heading or chosen too."""
+    """Keep the best of several file columns that map to the same target, and unmap the others.
+
+    Columns that the user chose, or that share the best one's top-level heading, are kept too.
+    """
     best = min(rivals, key=lambda source: _RANKS.index(source.verdict))
     for source in rivals:
         if source is not best and source.verdict != CHOSEN and source.parts[0] != best.parts[0]:

@@ -1,4 +1,7 @@
-"""From marked cells to entries. A value belongs to the nearest heading above it, and a row begins an entry."""
+"""Builds entries from a sheet's marked cells.
+
+A value belongs to the nearest heading above it, and a row begins a new entry unless it is marked as a continuation.
+"""
 
 from dataclasses import dataclass, field, replace
 
@@ -19,12 +22,16 @@ STRAY = "「{text}」だけが記載された行です。前の行の続きか�
 LOOSE = "「{text}」には見出しがありません。除外するか、見出しまたは前の行の続きに指定してください。"
 SHIFTED = "セルが{count}個あり、見出しの{width}列と合いません。区切りがずれていないか、登録される値を確認してください。"
 JOINED_NAME = "複数のセル（{texts}）をつなげた名称です。正しいか確認してください。"
-_NO_SOURCE = (LeftOut.TITLE, LeftOut.TOTAL, LeftOut.BLANK, LeftOut.EXAMPLE)  # a hidden entry still says its department
+# rows excluded for these reasons pass no values down; a hidden entry still supplies its department
+_NO_SOURCE = (LeftOut.TITLE, LeftOut.TOTAL, LeftOut.BLANK, LeftOut.EXAMPLE)
 
 
 @dataclass
 class Block:
-    """The entries that share their columns; `header` is 「3〜4行目」, or 単票."""
+    """A group of imported entries that share the same columns.
+
+    `header` says where their headings are, such as 「3〜4行目」 (rows 3–4) or 単票 (a single-record sheet).
+    """
 
     layout: Layout
     header: str
@@ -35,7 +42,10 @@ class Block:
 
 @dataclass(frozen=True)
 class OpenCells:
-    """A question about a range, and the operations that would answer it: for these cells, and for all like them."""
+    """An import question about a range of cells, with the kinds of operation that would answer it.
+
+    An answer can apply to these cells, or to all rows that match the hash `like`.
+    """
 
     question: Question
     place: RowLocation
@@ -45,23 +55,27 @@ class OpenCells:
 
 
 class EntryReader:
-    """Reads areas one after the other into `blocks`: one without headings goes on under those of the last."""
+    """A reader that turns a sheet's areas, one after another, into `blocks` of entries.
+
+    A sheet without headings reuses the columns of the previous one.
+    """
 
     def __init__(self, headings: Headings, options: Options) -> None:
         self.headings, self.options = headings, options
         self.blocks: list[Block] = []
         self.open: list[OpenCells] = []
-        self.loose: list[OpenCells] = []  # of cells that are in no entry
+        self.loose: list[OpenCells] = []  # questions about cells that belong to no entry
         self.parts: Parts = {}
         self.columns: dict[int, SourceColumn] = {}
-        self.header: list[SheetRow] = []  # the heading rows whose columns are not made yet
-        self.width = 0  # of the header; negative where it is swapped
+        self.header: list[SheetRow] = []  # heading rows that have not been turned into columns yet
+        self.width = 0  # the header's width in columns; negative if it is transposed
         self.record: Record | None = None
-        self.pieces: list[tuple[tuple[int, int], SourceColumn, str]] = []  # of `record`: the cell, its column, its text
+        # the cells of `record`: position, column and text
+        self.pieces: list[tuple[tuple[int, int], SourceColumn, str]] = []
         self.above: dict[str, tuple[str, int]] = {}  # heading → the last text under it, and its row
 
     def read(self, area: Area) -> None:
-        """Fills `area.lines` too."""
+        """Read the area's rows into entries in `self.blocks`, and record each row's entry in `area.lines`."""
         self.area, self.band = area, area.bands.get(0, "")
         self.first: int | None = None  # the area's first row with an entry
         masks = {row.number: mask for row in area.view if (mask := self._heads(row))}
@@ -70,7 +84,7 @@ class EntryReader:
         self.goes_on = area.is_turned and self._is_continued(area.rows[0])
         if not self.is_headless or area.is_turned or self.width < 0:
             self.parts, self.columns = {}, {}
-        if self.columns:  # the last table's
+        if self.columns:  # reuse the previous table's columns
             copies = {source.heading: replace(source) for source in self.columns.values()}
             self.columns = {at: copies[source.heading] for at, source in self.columns.items()}
             self.blocks.append(Block(area.layout, self.blocks[-1].header, list(copies.values())))
@@ -88,11 +102,17 @@ class EntryReader:
         self._finish()
 
     def _is_continued(self, row: SheetRow) -> bool:
-        """A swapped area goes on with the last entry where its very first cell is said to."""
+        """Return whether the row's first non-empty cell is marked as a continuation.
+
+        If so for its first row, a transposed area continues the previous entry.
+        """
         return any(self.area.layout.mask(OperationKind.CONTINUE, row.number) >> at & 1 for at in filled(row)[:1])
 
     def _heads(self, row: SheetRow) -> int:
-        """With the cells that a heading is merged over."""
+        """Return the bit mask of the row's heading cells, including those that a merged heading covers.
+
+        Return 0 if none of them has any text.
+        """
         mask = self.area.mask(OperationKind.HEADING, row.number)
         for at, cell in row.covered.items() if mask or self.area.is_turned else ():
             mask |= (self.area.mask(OperationKind.HEADING, cell.merge.top) >> cell.merge.left & 1) << at
@@ -109,7 +129,7 @@ class EntryReader:
         return upper
 
     def _make_columns(self, *, goes_on: bool) -> None:
-        """New headings begin a block, unless the entry above goes on under them."""
+        """Turn the pending heading rows into columns, starting a new block unless the previous entry continues."""
         area, merged = self.area, {at: cell for row in self.header for at, cell in row.covered.items()}
         self.columns = sources_of(self.parts, merged, is_turned=area.is_turned)
         if not (goes_on and self.blocks):
@@ -168,7 +188,11 @@ class EntryReader:
         return all(headed) and (bool(headed) or self.area.is_form)
 
     def _columns_of(self, row: SheetRow, cells: list[int], continued: int) -> dict[int, SourceColumn]:
-        """Beside no heading, a cell that continues belongs to the item above it in the sheet."""
+        """Return the source column for each position in the row, adding an unnamed column for a cell without a heading.
+
+        In a transposed area, such a cell instead joins the item above it in the sheet if it is marked as a
+        continuation. In a single-record sheet it otherwise raises a question.
+        """
         if all(at in self.columns for at in cells):
             return self.columns
         area, inherited = self.area, {}
@@ -186,7 +210,10 @@ class EntryReader:
         return self.columns | inherited if inherited else self.columns
 
     def _is_under_heading(self, row: SheetRow, at: int, heads: int) -> bool:
-        """In a 単票, a heading with nothing beside it has its value beneath, also within another item."""
+        """Return whether a cell of a single-record sheet (単票) is directly below a heading that has nothing beside it.
+
+        Such a cell is that heading's value, even inside another item.
+        """
         if not (at and heads >> (at - 1) & 1 and at - 1 in self.columns):
             return False
         above, own = self.area.rows[at - 1], self.area.rows[at]
@@ -204,7 +231,7 @@ class EntryReader:
             )
 
     def _is_group(self, row: SheetRow, cells: list[int]) -> bool:
-        """A row that only says what the next one takes from it."""
+        """Return whether the row only contains values that are carried down into blank cells of the next row."""
         area = self.area
         below = (
             area.view[row.number :] if area.is_turned else area.layout.within(Range(row.number + 1, 0, row.number + 3))
@@ -213,7 +240,7 @@ class EntryReader:
         return bool(carried) and all(carried >> at & 1 and not below[0].shown(at).strip() for at in cells)
 
     def _pass(self, raw: SheetRow) -> None:
-        """A row that is left out."""
+        """Skip an excluded row, but note the department that it names and any values to carry down from it."""
         self.band = self.area.bands.get(raw.number, self.band)
         if self.carries and (cells := filled(raw)):
             if self.header:
@@ -256,7 +283,7 @@ class EntryReader:
         said = set() if is_first or area.is_form else {(source.heading, text) for _, source, text in self.pieces}
         for at in cells:
             if said and ((columns[at].heading, row.cells[at]) in said or row.cells[at].strip() in DITTO):
-                continue  # a further row that repeats its entry's number or name
+                continue  # a continuation row that repeats its entry's number or name
             text = self._unstruck(record, row, at, columns[at]) if at in row.unstruck else row.cells[at]
             self.pieces.append(((at, row.number) if area.is_turned else (row.number, at), columns[at], text))
         if not is_first:
@@ -319,12 +346,15 @@ class EntryReader:
             self.open.append(OpenCells(question, record.place, cells, (OperationKind.LEAVE,) * goes_on))
 
     def _is_shifted(self, row: SheetRow) -> bool:
-        """In a CSV, a stray comma or line break shifts every cell behind it."""
+        """Return whether a CSV row has too few or too many cells for the header.
+
+        A stray comma or line break shifts every cell after it.
+        """
         is_short = len(row.cells) <= max(self.parts, default=0)
         return self.width > 0 and (is_short or any(map(str.strip, row.cells[self.width :])))
 
     def _finish(self) -> None:
-        """Write the pieces into the record, in the order in which the sheet is read."""
+        """Write the collected cell texts into the current record in sheet order, joining those of one heading."""
         record, pieces, self.pieces = self.record, self.pieces, []
         if record is None or not pieces:
             return
@@ -338,7 +368,10 @@ class EntryReader:
                 cells[heading] = text
 
     def _doubt_name(self, record: Record, source: SourceColumn, first: str, second: str) -> None:
-        """In a 単票 the cell beside a name may be anything."""
+        """Add a question if two cells of a single-record sheet (単票) are being joined into one name.
+
+        In such a sheet, the cell beside a name may contain anything.
+        """
         is_name = source.target and isinstance(self.headings.columns[source.target].widget, Name)
         if self.area.is_form and is_name and not SECOND_LINE.match(second):
             words = JOINED_NAME.format(texts=f"「{first[:30]}」、「{second[:30]}」")

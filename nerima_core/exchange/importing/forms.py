@@ -1,4 +1,4 @@
-"""The forms of the review page. Each gives `services.review` what it adds to the import's options."""
+"""The forms of an import's review page. Most supply additions to the import's options for `services.review`."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -19,7 +19,10 @@ ANSWERED = "この確認事項は、既に回答済みか、内容が変わっ�
 
 
 class OperationForm(ProjectForm):
-    """表の操作: `kind` is applied to a range, or undone there; 「undo」 undoes all."""
+    """The form that applies an operation (表の操作) to a cell range of an imported sheet, or undoes it there.
+
+    The `kind` "undo" undoes all operations in the range.
+    """
 
     range = forms.CharField(
         label="範囲",
@@ -38,7 +41,7 @@ class OperationForm(ProjectForm):
         )
 
     def clean_range(self) -> Range:
-        """A whole sheet of headings or further lines is never meant."""
+        """Parse the cell range. Reject the whole sheet as the range for headings, carrying down or continuation."""
         try:
             cells = Range.parse(self.cleaned_data["range"])
         except ValueError as error:
@@ -52,7 +55,10 @@ class OperationForm(ProjectForm):
         return cells
 
     def arguments(self) -> dict[str, Any]:
-        """A swap of one row or cell is one of the sheet."""
+        """Return the operation and a note, as arguments for `services.review`.
+
+        A swap whose range lies within one row applies to the whole sheet.
+        """
         data = self.cleaned_data
         cells = (
             Range()
@@ -65,7 +71,10 @@ class OperationForm(ProjectForm):
 
 
 class TargetsForm(ProjectForm):
-    """取込先 of the columns that the page draws; an empty one stays undecided."""
+    """The form that maps each file column on the review page to a register column (取込先).
+
+    A column whose field is left empty stays undecided.
+    """
 
     ASIDE = "-"
 
@@ -87,14 +96,17 @@ class TargetsForm(ProjectForm):
             )
 
     def arguments(self) -> dict[str, Any]:
-        """Those that were changed."""
+        """Return the column mappings that the user changed, and a note, as arguments for `services.review`."""
         chosen = {self.headings[name]: self.cleaned_data[name] for name in self.changed_data if self.cleaned_data[name]}
         columns = {heading: "" if target == self.ASIDE else target for heading, target in chosen.items()}
         return {"columns": columns, "note": "取込先の変更"}
 
 
 class AnswerForm(ProjectForm):
-    """回答 to one of `questions` (exchange.importing.open_cells), and so to all that are alike."""
+    """The form that answers (回答) one import question, and with it all similar ones.
+
+    `questions` come from exchange.importing.unresolved_cells.
+    """
 
     question = forms.CharField(label="確認事項", max_length=64)
     answer = forms.CharField(label="回答", max_length=20)
@@ -108,7 +120,7 @@ class AnswerForm(ProjectForm):
         self.added: dict[str, Any] = {}
 
     def clean(self) -> None:
-        """Only what the question offers."""
+        """Check that the answer is one that the question offers, and store the resulting option changes in `added`."""
         asked = self.questions.get(self.cleaned_data.get("question"), {})
         answer, choice = self.cleaned_data.get("answer"), self.cleaned_data.get("choice", "")
         if answer == ACCEPT and answer in asked.get("answers", ()):
@@ -134,12 +146,12 @@ class AnswerForm(ProjectForm):
             )
 
     def arguments(self) -> dict[str, Any]:
-        """As `clean` has found them."""
+        """Return the option changes that the answer implies, and a note, as arguments for `services.review`."""
         return self.added | {"note": "確認事項への回答"}
 
 
 class KeepColumnForm(ProjectForm):
-    """The answer that an unknown column becomes a custom field (独自項目)."""
+    """The form that answers a question about an unknown column by adding it as a custom field (独自項目)."""
 
     question = forms.ChoiceField(label="確認事項", error_messages={"invalid_choice": ANSWERED})
 
@@ -159,7 +171,10 @@ class KeepColumnForm(ProjectForm):
 
 
 class SectionForm(ProjectForm):
-    """The answer that an unknown 課 is added. `sections`: a question's key → the arguments of the service."""
+    """The form that answers a question about an unknown section (課) by adding that section.
+
+    `sections` maps a question's key to the arguments of the service.
+    """
 
     question = forms.ChoiceField(label="確認事項", error_messages={"invalid_choice": ANSWERED})
 
@@ -173,7 +188,10 @@ class SectionForm(ProjectForm):
 
 
 class FillForm(ProjectForm):
-    """Values for empty cells, row by row. `cells`: a field's name → the place of its row, and its `column`."""
+    """The form for entering values into an import's empty cells, row by row.
+
+    `cells` maps each field's name to its row's location and its `column`.
+    """
 
     def __init__(self, *args: Any, cells: Mapping[str, dict[str, Any]], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -182,13 +200,16 @@ class FillForm(ProjectForm):
             self.fields[name] = forms.CharField(label=correction_words(cell), max_length=MAX_TEXT, required=False)
 
     def arguments(self) -> dict[str, Any]:
-        """A correction for each that is filled in."""
+        """Return a correction for each field that was filled in, and a note, as arguments for `services.review`."""
         corrections = [self.cells[name] | {"text": text} for name, text in self.cleaned_data.items() if text]
         return {"corrections": corrections, "note": f"空欄の{len(corrections)}か所に入力"}
 
 
 class CorrectionForm(ProjectForm):
-    """値の修正 of one cell of the row at `place`. Whether it can be read is for the next check to say."""
+    """The form that corrects one cell (値の修正) of the imported row at `place`.
+
+    The form does not check whether the register can read the new value; the next check of the import does.
+    """
 
     text = forms.CharField(label="修正後の値", max_length=MAX_TEXT, required=False)
     alike = forms.BooleanField(label="同じ値のすべての行", required=False)
@@ -206,7 +227,10 @@ class CorrectionForm(ProjectForm):
         self.fields["text"].widget = forms.Textarea(attrs | {"rows": 2}) if is_long else forms.TextInput(attrs)
 
     def arguments(self) -> dict[str, Any]:
-        """Without the file's value, which the trail is not to keep."""
+        """Return the correction and a note, as arguments for `services.review`.
+
+        The file's original value is left out, so that the audit trail does not store it.
+        """
         data = self.cleaned_data
         text = data.get("choice") or data["text"]
         correction = self.place | {"column": self.label, "text": text, "alike": data["alike"]}

@@ -1,4 +1,4 @@
-"""Where the headings of a table stand, and what heading each column has."""
+"""Finds the header rows of an imported table and works out each column's heading."""
 
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
@@ -9,14 +9,14 @@ from nerima_core.exchange.importing.cell_markings import filled
 from nerima_core.exchange.importing.column_mapping import Headings
 from nerima_core.exchange.rows import SourceColumn
 
-FIRST_ROWS = 30  # among which the header stands
-DEEPEST = 3  # rows of a header
+FIRST_ROWS = 30  # the header is looked for among this many first rows
+DEEPEST = 3  # the most rows that a header can have
 NO_HEADING = "（{letter}列）"
-Parts = dict[int, tuple[str, ...]]  # position → its heading, from the upper row down
+Parts = dict[int, tuple[str, ...]]  # column index → the parts of its heading, from the top row down
 
 
 class Header(NamedTuple):
-    """`rows[start:end]` of a sheet, and how many of the register's columns they name."""
+    """A detected header: it occupies `rows[start:end]` of a sheet, and matches `score` of the register's columns."""
 
     start: int
     end: int
@@ -24,7 +24,10 @@ class Header(NamedTuple):
 
 
 def find_header(rows: Sequence[SheetRow], headings: Headings, told: int | None = None) -> Header:
-    """The rows that name most columns; where none names any, the first of the widest."""
+    """Return the header rows that match the most register columns, or the first row with the most cells if none match.
+
+    `told` is the row number at which the user says that the header begins; None searches for it.
+    """
     starts = [at for at, row in enumerate(rows) if row.number >= told][:1] if told else range(len(rows[:FIRST_ROWS]))
     if not starts:
         return Header(len(rows), len(rows), 0)
@@ -43,18 +46,24 @@ def find_header(rows: Sequence[SheetRow], headings: Headings, told: int | None =
 
 
 def is_joined(row: SheetRow) -> bool:
-    """Whether a cell is merged with the one above it."""
+    """Return whether any cell of the row is merged with the cell above it."""
     return any(map(row.continues, row.covered))
 
 
 def _is_subheading(upper: SheetRow, lower: SheetRow) -> bool:
-    """Two rows of one header leave gaps in each other; an entry under a header does not fill the header's gaps."""
+    """Return whether `lower` can be the second row of a header whose first row is `upper`.
+
+    A subheading row is merged with the row above or fills one of its gaps. A data row does neither.
+    """
     above = filled(upper)
     return len(above) > 1 and (is_joined(lower) or bool(set(filled(lower)) - set(above)))
 
 
 def _continues_header(header: Sequence[SheetRow], row: SheetRow, headings: Headings) -> bool:
-    """Whether `row` holds subheadings that name nothing of the register, as 氏名 and 住所 under 記録項目."""
+    """Return whether `row` belongs to the header, although it may match no register column.
+
+    An example is the subheadings 氏名 and 住所 under 記録項目.
+    """
     if is_joined(row):
         return True
     named = filled(header[-1])
@@ -64,7 +73,7 @@ def _continues_header(header: Sequence[SheetRow], row: SheetRow, headings: Headi
 
 
 def parts_of(header: Sequence[SheetRow]) -> Parts:
-    """The headings that some whole rows give."""
+    """Return a dict from column index to that column's heading parts in the header rows, from the top down."""
     parts: Parts = {}
     for index, row in enumerate(header):
         parts = stacked(parts, row, -1, is_merged=bool(index and header[index - 1].covered))
@@ -72,9 +81,10 @@ def parts_of(header: Sequence[SheetRow]) -> Parts:
 
 
 def stacked(above: Parts, row: SheetRow, mask: int, *, is_merged: bool) -> Parts:
-    """The headings of the cells in `mask` under those of the row above.
+    """Add the cells of `row` as subheadings under the headings `above`, for the columns in the bit `mask`.
 
-    Where that row has no merges, as in a CSV, an upper heading holds for the lower ones up to the next.
+    Unless the row above has merged cells (`is_merged`), as in a CSV, an upper heading applies to the lower ones up to
+    the next upper heading.
     """
     parts: Parts = {}
     upper: tuple[str, ...] = ()
@@ -88,7 +98,11 @@ def stacked(above: Parts, row: SheetRow, mask: int, *, is_merged: bool) -> Parts
 
 
 def sources_of(parts: Parts, merged: Mapping[int, object], *, is_turned: bool) -> dict[int, SourceColumn]:
-    """A column for each heading. One that stands over several narrow columns, or again in a 単票, is one."""
+    """Return a dict from column index to a SourceColumn for its heading.
+
+    Columns under one merged heading share a SourceColumn. So do repeated headings in a transposed sheet, such as a
+    single-record form (単票).
+    """
     found: dict[int, SourceColumn] = {}
     seen: dict[tuple[str, ...], SourceColumn] = {}
     for at, heading in sorted(parts.items()):
@@ -105,5 +119,5 @@ def sources_of(parts: Parts, merged: Mapping[int, object], *, is_turned: bool) -
 
 
 def distinct(sources: Mapping[int, SourceColumn]) -> list[SourceColumn]:
-    """Each once, in their order."""
+    """Return the source columns from left to right, without duplicates."""
     return list({id(source): source for _, source in sorted(sources.items())}.values())

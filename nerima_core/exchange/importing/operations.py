@@ -1,4 +1,4 @@
-"""The operations on a range of a sheet."""
+"""Cell ranges of an imported sheet, and the operations on them, such as marking a header or excluding rows."""
 
 import re
 import unicodedata
@@ -16,18 +16,18 @@ _CORNER = re.compile(r"([A-Z]{0,2})([0-9]{0,7})")
 
 
 class OperationKind(models.TextChoices):
-    """What is said of a range."""
+    """The ways to treat a cell range in an import: as a heading, excluded, filled down, transposed and so on."""
 
     HEADING = "heading", "見出しにする"
     LEAVE = "leave", "除外"
     CARRY = "carry", "下へ引き継ぐ"
     CONTINUE = "continue", "前の行の続き"
     SWAP = "swap", "行と列を入れ替える"
-    FORM = "form", "単票として読む"  # of whole sheets; undone, they are lists
+    FORM = "form", "単票として読む"  # applies to whole sheets; undoing it reads them as lists
 
 
 class Range(NamedTuple):
-    """Cells as a spreadsheet selects them, both ends included; rows count from 1 and columns from 0."""
+    """A rectangular cell range, both ends included. Rows count from 1 and columns from 0."""
 
     top: int = 1
     left: int = 0
@@ -36,7 +36,10 @@ class Range(NamedTuple):
 
     @classmethod
     def parse(cls, text: str) -> Self:
-        """A6:G6, 6:8, B, or B4:B down to the end; nothing is the whole sheet. ValueError for anything else."""
+        """Parse a cell range such as "A6:G6", "6:8", "B" or "B4:B" (down to the end).
+
+        An empty text means the whole sheet. Raises ValueError for anything else.
+        """
         plain = "".join(unicodedata.normalize("NFKC", text).upper().replace("$", "").split())
         ends = [_CORNER.fullmatch(end) for end in re.split("[:~〜-]", plain)]
         if len(ends) > 2 or ends[0] is None or ends[-1] is None:
@@ -55,22 +58,20 @@ class Range(NamedTuple):
 
     @property
     def has_whole_rows(self) -> bool:
-        """From the first column to the last."""
         return (self.left, self.right) == (0, LAST_COLUMN)
 
     @property
     def has_whole_columns(self) -> bool:
-        """From the first row to the last."""
         return (self.top, self.bottom) == (1, LAST_ROW)
 
     @property
     def mask(self) -> int:
-        """A bit for each of its columns."""
+        """An integer with one bit set for each column of the range."""
         return (2 << self.right) - (1 << self.left)
 
     @property
     def words(self) -> str:
-        """「6行目」, 「B列」, 「A6:G6」."""
+        """The range as it is shown to users, such as 「6行目」, 「B列」 or 「A6:G6」."""
         if self.has_whole_rows:
             return "シート全体" if self.has_whole_columns else f"{self}行目".replace(":", "〜")
         return f"{self}列".replace(":", "〜") if self.has_whole_columns else str(self)
@@ -82,11 +83,11 @@ def _position(letters: str) -> int:
 
 @dataclass(frozen=True)
 class Operation:
-    """One step of the clerk's, or one proposal of the reader's.
+    """An instruction on how to read a range of an imported sheet, given by the clerk or proposed by the importer.
 
-    kind    a `OperationKind`; an undo without one undoes all
-    sheet   as `Place.sheet`; empty for every sheet
-    like    if any, it holds only for the rows that have one of these `cell_markings.likenesses`
+    kind    an `OperationKind`; an undo with an empty kind undoes all operations
+    sheet   the sheet's name, as in `RowLocation.sheet`; empty for every sheet
+    like    if given, the operation applies only to rows that have one of these `cell_markings.likenesses`
     """
 
     kind: str
@@ -97,12 +98,12 @@ class Operation:
 
     @classmethod
     def of(cls, stored: dict[str, Any]) -> Self:
-        """The reverse of `as_json`."""
+        """Build an Operation from the dict that `as_json` returns."""
         read: dict[str, Any] = {"range": Range.parse(stored.get("range", "")), "like": tuple(stored.get("like", ()))}
         return cls(**stored | read)
 
     def as_json(self) -> dict[str, Any]:
-        """An item of `Options.operations`."""
+        """Return the operation as a dict, as it is stored in `Options.operations`."""
         said = {"range": str(self.range), "sheet": self.sheet, "undoes": self.undoes, "like": list(self.like)}
         return {"kind": self.kind} | {name: value for name, value in said.items() if value}
 

@@ -1,6 +1,7 @@
 """Finds passwords and similar secrets in the files of an import, also in the parts that the import leaves out.
 
-The word alone is no finding: a register may list パスワード among its 記録項目, or tick it in a column of that name.
+The word alone does not count: a register may list パスワード among its recorded items (記録項目), or tick it in a
+column of that name.
 """
 
 import csv
@@ -46,11 +47,14 @@ _NO_SECRET = re.compile(
 )
 _LONGEST_CELL = 100  # characters; a longer one is prose
 _BEGINNING = 100_000  # characters
-UNDECODABLE = "全体"  # the place in a file that is no text, and so may hold anything
+UNDECODABLE = "全体"  # the location reported for a file that cannot be decoded, and so may contain anything
 
 
 def place_in_file(register: Register, name: str, content: bytes, budget: Budget | None = None) -> str:
-    """Like `place_in_book`. Of a CSV that is malformed or over the budget, only the beginning is examined."""
+    """Return the location of the first password or similar secret in an uploaded file, or "" if none is found.
+
+    If a CSV is malformed or exceeds `budget`, only its beginning is examined.
+    """
     try:
         book = read_as_seen(name, content, budget)
     except TableError:
@@ -59,7 +63,7 @@ def place_in_file(register: Register, name: str, content: bytes, budget: Budget 
 
 
 def place_in_book(register: Register, book: Book) -> str:
-    """Say where the first secret stands, without quoting any cell. The result is empty if there is none."""
+    """Return the location of the first password or similar secret in the workbook, or "". No cell is quoted."""
     headings = Headings(register.resource().columns, {})
     for sheet in book.sheets:
         for place in _places(sheet, headings, lists_accounts=register.code == "users"):
@@ -95,7 +99,10 @@ def _has_mention(row: SheetRow) -> bool:
 
 
 def _places_in_cells(sheet: Sheet, headings: Headings, *, lists_accounts: bool) -> Iterator[str]:
-    """Walk down the rows. A column is suspected from a cell on that names a secret, unless the register imports it."""
+    """Yield the column or row of each apparent secret in the sheet's cells.
+
+    A column is suspect below a cell that names a secret, such as パスワード, unless the register imports that column.
+    """
     imported: set[int] = set()
     in_header: set[int] = set()
     suspected: set[int] = set()
@@ -114,7 +121,7 @@ def _places_in_cells(sheet: Sheet, headings: Headings, *, lists_accounts: bool) 
             if _is_secret(cells[column], in_any_script=lists_accounts):
                 yield f"{column_letter(column)}列"
             elif column not in in_header and not _NO_SECRET.fullmatch(cells[column]):
-                suspected.remove(column)  # the word above was a value, as this one is
+                suspected.remove(column)  # the word above was a value like this one, not a heading
         left_out = {column: text for column, text in cells.items() if column not in imported or len(cells) == 1}
         labels = labels if lists_accounts else labels & left_out.keys()
         if _lists_items(cells):
@@ -129,7 +136,9 @@ def _lists_items(cells: dict[int, str]) -> bool:
 
 
 def _filled_cells(sheet: Sheet) -> Iterator[tuple[int, dict[int, str]]]:
-    """Yield each row's number and its texts by column, with those that a format or a tracked change hides."""
+    """Yield each row's number and its normalized texts by column, including text hidden by a format or
+    tracked change.
+    """
     hidden: dict[int, dict[int, str]] = {}
     for aside in sheet.asides:
         if aside.column is not None and aside.kind in (NonCellKind.HIDDEN, NonCellKind.DELETED):
@@ -140,14 +149,17 @@ def _filled_cells(sheet: Sheet) -> Iterator[tuple[int, dict[int, str]]]:
 
 
 def _register_columns(cells: dict[int, str], headings: Headings) -> set[int]:
-    """Return the columns that a header row names. In a row of a 単票, headings alternate with their values."""
+    """Return the indexes of the cells that are register headings, or an empty set if the row is not a header row.
+
+    A row in which headings alternate with values belongs to a single-record form (単票), and is not a header row.
+    """
     named = [column for column, text in cells.items() if len(text) <= _LONGEST_CELL and headings.label_of(text)]
     alternates = len(cells) % 2 == 0 and named == list(cells)[::2]
     return set(named) if len(named) > 1 and not alternates else set()
 
 
 def _has_labelled_secret(cells: dict[int, str], labels: set[int]) -> bool:
-    """Tell whether a secret follows its label, as in a 単票 or a table with one column for each person."""
+    """Return whether a secret directly follows its label in the row, as in a single-record form (単票)."""
     return any(left in labels and _is_secret(cells[right]) for left, right in list(pairwise(cells))[:3])
 
 

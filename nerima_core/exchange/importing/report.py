@@ -1,4 +1,4 @@
-"""What the reader did, in words and as data: the page and the command's JSON say the same."""
+"""Reports how an import's files were read, as messages and as JSON, for both the review page and the command."""
 
 import difflib
 from collections import Counter
@@ -12,14 +12,17 @@ from nerima_core.exchange.options import LeftOut, Options
 from nerima_core.exchange.questions import Question
 from nerima_core.exchange.rows import Omitted, SourceColumn
 
-LISTED = 300  # rows left out that a page lists
-ASKED = 100  # unknown values that a page asks about at once
+LISTED = 300  # the most omitted rows that a page lists
+ASKED = 100  # the most unknown values that a page asks about at once
 REMEMBERED = "同じ見出しのファイルで保存した、列と値の対応、表の操作および回答を使いました。"
 SENSITIVE = "要配慮個人情報に関する列のようです。取り込まないと、その内容は台帳に残りません。"
 
 
 def notes(found: ParsedImport, options: Options) -> list[Remark]:
-    """Everything but the rows that were left out, which are only counted here."""
+    """Return the remarks on how the files were read, such as warnings and ignored columns.
+
+    Omitted rows are only counted, not listed.
+    """
     told = [Remark("", words) for words in (*found.warnings, *_swaps(found), *[REMEMBERED] * options.is_remembered)]
     told += [
         Remark(source.target, f"列「{heading}」は「{source.target}」として読みました。")
@@ -44,7 +47,7 @@ def _swaps(found: ParsedImport) -> Iterator[str]:
 
 
 def column_questions(found: ParsedImport, options: Options) -> list[Question]:
-    """About each column that has content and goes nowhere; the message is its note."""
+    """Return an unanswered question for each file column that has content but is not yet mapped to the register."""
     asked = [
         Question(heading, _left_aside(source))
         for heading, source in found.sources.items()
@@ -66,22 +69,24 @@ def _left_aside(source: SourceColumn) -> str:
 
 
 def omitted_counts(omitted: Sequence[Omitted]) -> dict[str, int]:
-    """By reason."""
+    """Count the omitted rows and sheets by the reason for omitting them."""
     return dict(Counter(str(one.why.value) for one in omitted))
 
 
 def omitted_words(counts: dict[str, int]) -> str:
-    """「表題・注記2件、取消線5件」."""
+    """Format the counts of omitted rows by reason, as in 「表題・注記2件、取消線5件」."""
     return "、".join(f"{LeftOut(why).label}{count:,}件" for why, count in counts.items())
 
 
 def omitted_place(one: Omitted) -> str:
-    """「健康部」の3行目, or the sheet."""
+    """Return the location of an omitted row or sheet as text, such as 「健康部」の3行目."""
     return f"{one.place}行目" if one.place.number else f"シート「{one.place.sheet}」"
 
 
 def as_json(found: ParsedImport) -> dict[str, Any]:
-    """What the pages 列の対応 and 値の対応 show of the file."""
+    """Return the file's columns, sheets and omitted rows for the column and value mapping pages
+    (列の対応, 値の対応).
+    """
     return {
         "columns": [
             {"heading": heading, "examples": found.examples[heading], "is_open": is_open(source)} | _column(source)
@@ -100,7 +105,7 @@ def _column(source: SourceColumn) -> dict[str, str]:
 
 
 def unknown_values(drafts: Sequence[Draft]) -> Iterator[dict[str, Any]]:
-    """Each value that the register does not know, once, the most frequent first."""
+    """Yield the distinct imported values that the register does not know, the most frequent first, up to `ASKED`."""
     choices = {(one.column, one.value): one.choices for draft in drafts for one in draft.unknown}
     rows = Counter((one.column, one.value) for draft in drafts for one in draft.unknown)
     for (column, value), count in rows.most_common(ASKED):
@@ -108,12 +113,12 @@ def unknown_values(drafts: Sequence[Draft]) -> Iterator[dict[str, Any]]:
 
 
 def nearest(value: str, choices: Sequence[str]) -> list[str]:
-    """What an unknown value most likely means."""
+    """Return up to three of `choices` that most resemble `value`."""
     return difflib.get_close_matches(value[:100], choices, n=3, cutoff=0.4)
 
 
 def choices_of(drafts: Sequence[Draft]) -> dict[str, list[str]]:
-    """The register's heading → what its unknown values may mean."""
+    """Return a dict from each register heading with unknown values to the choices that they can be mapped to."""
     found: dict[str, dict[str, None]] = {}
     for one in {(one.column, one.value): one for draft in drafts for one in draft.unknown}.values():
         found.setdefault(one.column, {}).update(dict.fromkeys(one.choices))

@@ -1,4 +1,4 @@
-"""What the review page draws: a part of the office's sheet, and the entries as they will be stored."""
+"""Builds the data of the import review page: a part of the uploaded sheet, and the entries as they will be stored."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -19,11 +19,14 @@ _RANK = [
     CellOutcome.STORED,
     CellOutcome.HEADING,
     CellOutcome.LEFT_OUT,
-]  # the first of its cells' fates is a row's
+]  # a row gets the first of these outcomes that any of its cells has
 
 
 def part_at(report: Mapping[str, Any], sheet: int | None, row: int, page: int) -> int | None:
-    """Which of the report's `parts` (sheet, first row, page) has that row; without a sheet, that page of entries."""
+    """Return the index of the item of `report["parts"]` that contains `row` of `sheet`, or None if there are no parts.
+
+    Each part is (sheet, first row, page). Without a matching sheet, return the part for that `page` of entries.
+    """
     parts = list(enumerate(report.get("parts", ())))
     if own := [(at, first) for at, (index, first, _) in parts if index == sheet]:
         return max((at for at, first in own if first <= row), default=own[0][0])
@@ -32,7 +35,10 @@ def part_at(report: Mapping[str, Any], sheet: int | None, row: int, page: int) -
 
 
 def grid(part: ImportSheetPart, chosen: Range | None) -> dict[str, Any]:
-    """`rows`: (number, fate, cells), each cell a dict."""
+    """Return the template context for drawing a part of an uploaded sheet, with the `chosen` range highlighted.
+
+    Its `rows` are (number, outcome, cells), and each cell is a dict.
+    """
 
     def is_chosen(number: int, at: int) -> bool:
         return chosen is not None and chosen.top <= number <= chosen.bottom and chosen.left <= at <= chosen.right
@@ -51,12 +57,12 @@ def grid(part: ImportSheetPart, chosen: Range | None) -> dict[str, Any]:
 
 
 class Value(NamedTuple):
-    """One value of an entry.
+    """One value of an imported entry, as the review page shows it.
 
-    edits      the heading that a correction of it names; empty where it cannot be corrected
-    text       what a correction starts from
-    file_text  None where the file has no such cell
-    fill       the name of its field, where it is empty and must not be
+    edits      the heading under which a correction is stored; empty if the value cannot be corrected
+    text       the initial text for a correction
+    file_text  the cell's text in the file; None if the file has no such cell
+    fill       the name of the input field, if the value is required but empty
     """
 
     label: str
@@ -73,13 +79,16 @@ class Value(NamedTuple):
 
 
 def values(row: ImportRow, labels: Sequence[str], columns: Mapping[str, Column]) -> list[Value]:
-    """Under each heading."""
+    """Return the import row's value for each heading in `labels`, prepared for the review page."""
     stored = dict(row.values)
     return [_value(row, stored, columns[label]) for label in labels]
 
 
 def _value(row: ImportRow, stored: Mapping[str, str], column: Column) -> Value:
-    """A column that is stored within another, or cannot be read, shows the text that was read."""
+    """Build the review page's Value for one column of an import row.
+
+    A value that is invalid, or is stored within another column, shows the text that was read.
+    """
     label, origin = column.label, row.origin
     edits = origin.get("stands_for", {}).get(label, label) if origin else ""
     shown = stored.get(label, "")

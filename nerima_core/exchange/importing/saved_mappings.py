@@ -1,4 +1,4 @@
-"""The matching of columns and values and the clerk's operations, kept for the next file of the same shape."""
+"""Saves an import's column and value mappings and sheet operations, for reuse with the next file of the same layout."""
 
 import hashlib
 from collections.abc import Iterable, Sequence
@@ -25,7 +25,7 @@ MOST_ANSWERS = 500
 
 
 def recall(register: Register, books: Sequence[Book], options: Options) -> tuple[str, Options]:
-    """The signature of the files' shape, and `options` over what is remembered for it."""
+    """Return the signature of the files' layout, and `options` merged over the mappings saved for that layout."""
     key = _told_signature(books, options.operations) or _found_signature(
         books, Headings(register.resource().columns, {})
     )
@@ -46,7 +46,10 @@ def recall(register: Register, books: Sequence[Book], options: Options) -> tuple
 
 
 def last_constants(register: str, key: str) -> dict[str, str]:
-    """The values for all rows that a file of this shape was last given. They may be another's, so they are offered."""
+    """Return the values for all rows that were last entered for files with the layout signature `key`.
+
+    They may not suit this file, so callers only suggest them.
+    """
     kept = ImportMatching.objects.filter(register=register, signature=key)
     return kept.values_list("constants", flat=True).first() or {}
 
@@ -57,7 +60,7 @@ def _signature(words: Iterable[str]) -> str:
 
 
 def _found_signature(books: Sequence[Book], headings: Headings) -> str:
-    """Of the headings that the reader finds in the sheet that has most."""
+    """Return a hash of the detected headings, taken from the sheet that matches the most register columns."""
     found: list[tuple[int, list[str]]] = []
     for rows in (sheet.rows for book in books for sheet in book.sheets if sheet.rows):
         header, down = find_header(rows, headings), single_record_sheets.labels_down(rows, headings)
@@ -71,7 +74,10 @@ def _found_signature(books: Sequence[Book], headings: Headings) -> str:
 
 
 def _told_signature(books: Sequence[Book], operations: list[dict[str, Any]]) -> str:
-    """Of the cells that the clerk calls headings, or that a swap makes the first row; empty where there are none."""
+    """Return a hash of the cells that the clerk's operations make headings, or "" if there are none.
+
+    These are the cells marked as headings or, failing that, the first column of a transposed range.
+    """
     words: list[str] = []
     for layout in layouts_of(books, Options(operations=operations)) if operations else ():
         told = [one for one in layout.operations if not one.undoes]
@@ -85,7 +91,9 @@ def _told_signature(books: Sequence[Book], operations: list[dict[str, Any]]) -> 
 
 
 def lasting(found: ParsedImport) -> list[dict[str, Any]]:
-    """The clerk's operations as they hold for another file."""
+    """Return the clerk's sheet operations as JSON, in the form in which they apply to another file of
+    the same layout.
+    """
     operations: dict[Operation, None] = {}
     for one in (one for layout in found.layouts for one in layout.lasting):
         operations.pop(one, None)  # the later of two equal ones decides
@@ -96,7 +104,11 @@ def lasting(found: ParsedImport) -> list[dict[str, Any]]:
 def remember(
     register: str, key: str, options: Options, *, actor: Actor, reason: str, operations: list[Any] | None = None
 ) -> None:
-    """Not a correction or leave to overwrite: those hold for one file."""
+    """Save the mappings, operations, answers and values for all rows, for later files with the layout signature `key`.
+
+    Cell corrections and the permission to overwrite are not saved, because they apply to one file only. With
+    `operations` None, the saved operations stay.
+    """
     kept = ImportMatching.objects.filter(register=register, signature=key).first()
     kept = kept or ImportMatching(register=register, signature=key)
     said = (options.columns, options.values, kept.operations if operations is None else operations)

@@ -1,4 +1,4 @@
-"""一覧 or 単票: what a sheet is, where too few of its headings are known to tell."""
+"""Guesses whether a sheet is a list (一覧) or a single-record form (単票) when too few of its headings are known."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -18,7 +18,11 @@ LIKELY_LIST = Question("", LIST.message, topic=TOPIC)
 
 
 def doubt(rows: Sequence[SheetRow], header: Header, headings: Headings) -> Question | None:
-    """The question with its guess, if the cell beside each known heading could be that heading's value."""
+    """Return a question, with a guess, on whether the sheet is a list or a single-record form (単票); None if it is
+    clear.
+
+    It is unclear when the cell beside each known heading could be that heading's value.
+    """
     top = cells_of(rows[header.start])
     known = [headings.find((text,))[1] != ASIDE for _, text in top]
     others = [cells for row in rows[: FIRST_ROWS * 2] if len(cells := cells_of(row)) > 1 and cells != top]
@@ -35,7 +39,10 @@ def doubt(rows: Sequence[SheetRow], header: Header, headings: Headings) -> Quest
 
 
 def _is_column(heading: str, texts: Sequence[str], *, least: int) -> bool:
-    """Whether the texts are values of one kind: most have figures, or end alike."""
+    """Return whether the texts under `heading` look like one column's values: most contain digits, or end alike.
+
+    At least `least` texts must agree, and the heading must have no digits.
+    """
     count = max(Counter(map(_kind, texts)).values(), default=0)
     return count >= max(least, len(texts) * 0.7) and _kind(heading) != "0"
 
@@ -45,5 +52,5 @@ def _kind(text: str) -> str:
 
 
 def _weight(text: str) -> int:
-    """Headings are shorter than values, and have no figures."""
+    """Score how much a text looks like a value rather than a heading: its length, doubled if it contains a digit."""
     return len(text) * (2 if _kind(text) == "0" else 1)

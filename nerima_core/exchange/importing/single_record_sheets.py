@@ -1,4 +1,7 @@
-"""The operations for a sheet whose headings stand down its left side: swap, and in a 単票 one entry of all the rest."""
+"""Proposes how to read a sheet whose headings run down its left side.
+
+The sheet is transposed. In a single-record form (単票), all the values make one entry.
+"""
 
 import re
 from collections.abc import Sequence
@@ -22,29 +25,32 @@ Cells = list[tuple[int, str]]
 
 
 def cells_of(row: SheetRow) -> Cells:
-    """(position, text) of what is filled in, without the item's number before its heading."""
+    """Return (column index, text) of the row's non-empty cells, without a leading item number."""
     cells = [(at, row.cells[at].strip()) for at in filled(row)]
     is_numbered = len(cells) > 1 and _ITEM_NUMBER.fullmatch(cells[0][1]) and not is_joined(row)
     return cells[1:] if is_numbered else cells
 
 
 def first_cells(rows: Sequence[SheetRow]) -> list[str]:
-    """What the first rows begin with."""
+    """Return the first text of each of the sheet's top rows, skipping item numbers."""
     return [cells[0][1] for row in rows[: FIRST_ROWS * 2] if (cells := cells_of(row))]
 
 
 def labels_down(rows: Sequence[SheetRow], headings: Headings) -> set[str]:
-    """The register's columns that the rows begin with, also under a group's name, or that a row's values tell."""
+    """Return the register headings found down the left side of the sheet.
+
+    A heading counts if it begins a row or follows a group's name, or if the values in a top row identify it.
+    """
     texts = [[text for _, text in cells_of(row)] for row in rows[: FIRST_ROWS * 2]]
     labels = {next(filter(None, map(headings.label_of, cells[: 1 + (len(cells) > 2)])), "") for cells in texts}
     told = {headings.label_by_values(pair) for cells in texts[:5] for pair in pairwise(cells)}
-    # A chart's levels (部, 課, 室) are also the values of the column 段階.
+    # An organization chart's levels (部, 課, 室) are also values of the column 段階, so they do not count.
     levels = {label for label, one in headings.columns.items() if one.widget.reads_blanks and not one.exported}
     return (labels | told) - {""} - levels
 
 
 def is_form(rows: Sequence[SheetRow], headings: Headings) -> bool:
-    """One entry beside the headings, and not one in each of several columns."""
+    """Return whether the rows are a single-record form (単票), rather than a table with one entry in each column."""
     is_several = []
     for row in rows[: FIRST_ROWS * 2]:
         if (cells := cells_of(row)) and (label := headings.label_of(cells[0][1])):
@@ -56,7 +62,10 @@ def is_form(rows: Sequence[SheetRow], headings: Headings) -> bool:
 
 
 def bands(rows: Sequence[SheetRow], headings: Headings) -> list[Range]:
-    """The rows to swap: the next 単票 or table begins where one of the first headings comes again."""
+    """Split the sheet into row ranges, one for each form (単票) or table to transpose.
+
+    A new range begins wherever one of the first headings is repeated.
+    """
     firsts = [(row.number, cells[0][1], len(cells)) for row in rows if (cells := cells_of(row))]
     starts: list[int] = []
     for _, text, count in firsts[:FIRST_ROWS]:
@@ -69,7 +78,7 @@ def bands(rows: Sequence[SheetRow], headings: Headings) -> list[Range]:
 
 
 def propose_margins(area: Area, headings: Headings, options: Options) -> None:
-    """Leave out what would become columns and is none: hidden rows, item numbers, and the titles of a table."""
+    """Propose excluding the hidden rows, item numbers and titles that transposing would turn into columns."""
     for row in area.rows:
         cells, first = cells_of(row), next(iter(filled(row)), 0)
         if row.is_hidden and LeftOut.HIDDEN not in options.taken:
@@ -85,18 +94,24 @@ def propose_margins(area: Area, headings: Headings, options: Options) -> None:
 
 
 class FormProposer:
-    """Marks the headings of one 単票, and all beside them as one entry. A line that fits neither stays open."""
+    """Proposes which cells of a single-record form (単票) are headings and which are the values of its one entry.
+
+    A line that is neither is left for the clerk to resolve.
+    """
 
     def __init__(self, area: Area, headings: Headings, options: Options) -> None:
         self.area, self.layout, self.headings, self.options = area, area.layout, headings, options
         self.width = max(row.width for row in area.rows)
-        self.values: dict[str, list[tuple[SheetRow, int]]] = {}  # by the register's heading; "" for the others
+        # the value cells by register heading; "" for unknown headings
+        self.values: dict[str, list[tuple[SheetRow, int]]] = {}
         self.titles: list[str] = []
-        self.label, self.position = "", LAST_COLUMN  # of the item that is being read
-        self.is_across = False  # its heading fills a row, so its value stands under it
+        self.label, self.position = "", LAST_COLUMN  # the heading and column of the current item
+        self.is_across = False  # the current heading fills its row, so the value is below it
 
     def propose(self) -> None:
-        """With the whole of one that is blank, struck through or an example left out."""
+        """Mark the form's headings and values, and propose excluding a form that is blank, struck through or an
+        example.
+        """
         last = 0
         for row in self.area.rows:
             left = self.layout.mask(OperationKind.LEAVE, row.number)
@@ -115,7 +130,7 @@ class FormProposer:
         fills_row = row.width == self.width and len(cells) == 1
         is_value = at > self.position or (is_lone and self.is_across and fills_row and not NOTE.match(first))
         if is_lone and is_value and not is_joined(row) and NOTE.match(first):
-            return  # of the item, or about the form
+            return  # the note may be part of the item or about the form, so it stays unresolved
         if is_lone and not is_value and not self.layout.mask(OperationKind.HEADING, row.number):
             self.position, self.is_across = LAST_COLUMN, False
             if not self.values or NOTE.match(first) or (len(first) < _TITLE and (row.covered or self._is_title(first))):
@@ -129,7 +144,9 @@ class FormProposer:
         self._beside(row, cells, has_value=is_value)
 
     def _is_title(self, text: str) -> bool:
-        """Of the next 単票 on the sheet."""
+        """Return whether `text` repeats the sheet's title, as the start of another form (単票) on the
+        same sheet does.
+        """
         return len(self.layout.areas) > 1 and text in first_cells(self.layout.rows[:3])
 
     def _beside(self, row: SheetRow, cells: Cells, *, has_value: bool) -> None:
@@ -145,7 +162,10 @@ class FormProposer:
         self.label = own
 
     def _is_heading(self, text: str, *, has_value: bool, is_last: bool) -> bool:
-        """A second item in the row. 名称 within an item is a word of it, where the form has had a name already."""
+        """Return whether a later cell of a form's row is the heading of another item, rather than a value.
+
+        A word such as 名称 is normally part of a value if the form has had that heading already.
+        """
         label, verdict = self.headings.find((text,))
         if label and label not in self.values:
             return verdict in (EXACT, CHOSEN) or (not is_last and (has_value or not self.label))

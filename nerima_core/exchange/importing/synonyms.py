@@ -1,9 +1,9 @@
-"""The words that municipalities use for one another in their headings."""
+"""Normalizes the synonyms that municipalities use in their column headings."""
 
 import re
 from functools import lru_cache
 
-# In order, on a heading's key: kana are katakana there, and の is gone.
+# Applied in order to a heading's normalized key, in which kana are katakana and の is removed.
 _WORDS = [
     (re.compile(pattern), usual)
     for pattern, usual in (
@@ -41,7 +41,7 @@ _WORDS = [
 
 @lru_cache(maxsize=4096)
 def gist(key: str) -> str:
-    """A heading's key with one word for each thing: 「受注者名」 and 「委託先」 have the same."""
+    """Replace the synonyms in a normalized heading with standard words, so that 「受注者名」 and 「委託先」 match."""
     for pattern, usual in _WORDS:
         key = pattern.sub(usual, key)
     return key

@@ -1,8 +1,8 @@
-"""The operations that the reader is sure of in a table: headings, rows that are no entry, gaps, and further lines.
+"""Proposes how to read a table: its headers, rows to exclude, blanks to fill down, and continuation rows.
 
 No rules cover every layout, so the only assumption is that a row is an entry and a value belongs to the heading above
-it. Anything else is an operation that can be undone. One that no other row supports (a single gap or further line,
-a row that repeats like a footer) becomes a question.
+it. Anything else is an operation that can be undone. A guess that no other row supports (a single blank or
+continuation row, a row that repeats like a footer) becomes a question for the clerk.
 """
 
 import re
@@ -33,9 +33,9 @@ from nerima_core.exchange.rows import DITTO
 
 NOTE = re.compile(r"\s*(?:[※*＊†¹²³⁽]|[（(]?(?:注|備考|出典|資料|作成)[\d０-９]*[)）:：\s]|以\s*上\s*$|以下余白)")
 EXAMPLE = re.compile(r"\s*(?:[（(【<＜]?(?:記入|記載|入力)?例[\d０-９]?(?:[)）】>＞:：]|\s*$)|(?:記入|記載|入力)例\s)")
-# The second line of a cell that takes one value: the end of a period, an address under a name, another box.
+# The second line of a cell that takes one value: the end of a period, or an address under a name.
 SECOND_LINE = re.compile(r"\s*(?:至\s*[:：\dRH令平昭]|[～〜~]|〒|\S{1,12}[区市町村]\S{0,12}\d+[-－ー丁番])")
-# A department as a title: labelled or in brackets anywhere, and bare between the entries.
+# A department's name as a title. It counts anywhere if labelled or bracketed, and between the entries also bare.
 _NAME = r"((?:\S+[部局]\s*)?[^\s:：【】]+(?:課|室|所|センター|事務局))"
 _TITLED = re.compile(rf"(?:(?:所管|担当|主管)[課部署名]*\s*[:：]\s*|^\s*[【〔<＜■●◆○]\s*){_NAME}[\s】〕>＞）)]*$")
 _BARE = re.compile(rf"\s*{_NAME}\s*")
@@ -45,17 +45,24 @@ _PAGE_HEAD = re.compile(r"(?:[部課室簿]|一覧表?|現在)(?:[（(].*[)）])
 _NUMBER = re.compile(r"(?:no\.?)?[\d-]+\.?")
 _HINT = re.compile(r"[（(][^（()）]*[)）]|※.*", re.DOTALL)
 _KEYS = ("id", "number")
-_ENTRIES = (LeftOut.HIDDEN, LeftOut.STRUCK, LeftOut.EXAMPLE)  # whose further lines go with them
+# an entry excluded for these reasons takes its continuation rows with it
+_ENTRIES = (LeftOut.HIDDEN, LeftOut.STRUCK, LeftOut.EXAMPLE)
 
 
 def department_in(title: str, *, is_between: bool = False) -> str:
-    """The department that a title says for the entries under it. One above the table may only be its author."""
+    """Return the department that a title row names for the entries under it, or "".
+
+    A bare name counts only between entries (`is_between`), because above the table it may just be the author.
+    """
     found = len(title) < 80 and (_TITLED.search(title) or (is_between and _BARE.fullmatch(title)))
     return found[1] if found else ""
 
 
 def is_prose(column: Column | None) -> bool:
-    """Whether a further line adds to the cell, as to a text or a list, and does not make another value."""
+    """Return whether the column takes free text or a list, so that a further line extends its value.
+
+    An unmapped column (None) counts as free text.
+    """
     if column is None:
         return True
     return isinstance(column.widget, Lines) or (
@@ -64,11 +71,11 @@ def is_prose(column: Column | None) -> bool:
 
 
 class Table:
-    """The rows under one header.
+    """The columns and entry rows under one header of an imported sheet.
 
-    own      the required columns that each entry fills itself
-    groups   label → positions, of the required columns that an office says once for several entries
-    keys     the columns that number the entries
+    own      the indexes of the required columns that each entry fills itself
+    groups   label → indexes, for the required columns that may be written once for several entries
+    keys     the indexes of the columns that number the entries
     """
 
     def __init__(self, header: Sequence[SheetRow], headings: Headings, *, is_turned: bool) -> None:
@@ -90,14 +97,16 @@ class Table:
         self.entries: list[SheetRow] = []
 
     def takes(self, row: SheetRow) -> bool:
-        """Whether a row of another sheet has all that an entry needs, and figures under the dates."""
+        """Return whether a row of another sheet fits this table: it fills every required column, with
+        digits in dates.
+        """
         return len(self.required) > 1 and all(
             any(map(str.isdigit, row.at(at))) if isinstance(self.columns[at].widget, Day) else row.at(at)
             for at in self.required
         )
 
     def is_group(self, row: SheetRow, below: SheetRow | None) -> bool:
-        """A department alone in its row, for the entries under it."""
+        """Return whether the row contains only a value shared by the entries below it, such as their department."""
         positions = {at for group in self.groups.values() for at in group}
         cells = filled(row)
         is_alone = below is not None and positions.issuperset(cells) and not is_joined(row)
@@ -107,7 +116,10 @@ class Table:
         return bool(self.own) and all(row.shown(at).strip() and not SECOND_LINE.match(row.at(at)) for at in self.own)
 
     def goes_on(self, row: SheetRow, above: SheetRow | None) -> bool | None:
-        """Whether a row is the rest of the entry that began in `above`; None where it is no entry either."""
+        """Return whether `row` continues the entry that began in `above`.
+
+        False means that it is an entry of its own, and None that it is neither.
+        """
         if above and row.covered and self.required and all(map(row.continues, self.required)):
             return True
         is_numbered = above is not None and any(above.at(at) for at in self.keys)
@@ -127,13 +139,16 @@ class Table:
         return None if (not self._has_own(row) if is_lacking else not any(map(row.shown, self.own))) else False
 
     def _adds(self, row: SheetRow, above: SheetRow | None, at: int) -> bool:
-        """A department's second line is checked when the whole is looked up."""
+        """Return whether the cell at index `at` can be appended to the value above it.
+
+        A second line of a department's name is accepted here, and is checked when the whole name is looked up.
+        """
         column = self.columns.get(at)
         is_text = is_prose(column) or (column is not None and column.widget.takes_parts)
         return is_text or _is_second_line(row, above, at) or bool(_BOX.match(row.cells[at]))
 
     def lacks_facts(self, row: SheetRow, above: SheetRow | None) -> bool:
-        """Whether the entry above has a date, and this row only texts."""
+        """Return whether `row` has only continuation text and no date, although the entry `above` has a date."""
         has_date = above is not None and any(above.at(at) for at in self.dates)
         return (
             has_date and not any(map(row.shown, self.dates)) and all(self._adds(row, above, at) for at in filled(row))
@@ -149,20 +164,26 @@ def _is_second_line(row: SheetRow, above: SheetRow | None, at: int) -> bool:
 
 
 class TableProposer:
-    """Proposes for one area. `table` is the last header, of the area before until this one has its own."""
+    """Proposes the operations for reading one area of a sheet as a table.
+
+    `table` belongs to the latest header. It comes from the previous area until this one has a header of its own.
+    """
 
     def __init__(self, area: Area, headings: Headings, options: Options, table: Table | None) -> None:
         self.area, self.headings, self.options, self.table = area, headings, options, table
         self.labels: set[str] = set()
-        self.page_tops: set[int] = set()  # rows under a header, which may say a department again
-        self.page_ends: set[int] = set()  # rows above a header that stands again
-        self.titles: set[str] = set()  # what stands above the first header, as `running_key`
+        self.page_tops: set[int] = set()  # the first rows under headers, which may repeat a department
+        self.page_ends: set[int] = set()  # the last rows above repeated headers
+        self.titles: set[str] = set()  # the texts above the first header, normalized by `running_key`
         self.continued: list[SheetRow] = []
         self.above: SheetRow | None = None  # the first row of the entry that the next row may continue
-        self.last, self.gone = 0, LeftOut.TITLE  # the last row, and why its entry is left out, if it is
+        self.last, self.gone = 0, LeftOut.TITLE  # the previous row's number, and why its entry is excluded, if it is
 
     def propose(self) -> None:
-        """Where the clerk has said otherwise, what follows is judged by the clerk's word."""
+        """Propose the area's headers, excluded rows, continuation rows and blanks to fill down.
+
+        The clerk's own operations take precedence, also in judging the rows that follow them.
+        """
         rows = self.area.shown()
         if rows:
             self._propose_header(rows)
@@ -185,7 +206,10 @@ class TableProposer:
         self._doubt_continued()
 
     def _doubt_continued(self) -> None:
-        """Further lines are a habit where they differ. A stray note stands once, and a footer says the same again."""
+        """Add a question for each continuation row that may really be a stray note or a page footer.
+
+        Real continuation rows are several and differ. A stray note occurs once, and a footer repeats the same text.
+        """
         keys = {row.number: re.sub(r"\d", "", summary(row)) for row in self.continued}
         at_ends, everywhere = Counter(keys.get(number) for number in self.page_ends), Counter(keys.values())
         for row in self.continued:
@@ -203,7 +227,7 @@ class TableProposer:
         return bool(mask) and any(mask >> at & 1 for at in filled(row))
 
     def _say(self, kind: OperationKind, first: SheetRow, last: SheetRow, why: LeftOut = LeftOut.TITLE) -> bool:
-        """Whether it holds."""
+        """Propose an operation on the rows from `first` to `last`, and return whether it is in effect."""
         self.area.layout.propose(kind, self.area.range_of(first.number, last.number), why)
         return bool(self.area.mask(kind, first.number) >> filled(first)[0] & 1)
 
@@ -219,7 +243,10 @@ class TableProposer:
             self._say(OperationKind.HEADING, rows[header.start], rows[header.end - 1])
 
     def _header_at(self, rows: Sequence[SheetRow], at: int) -> int:
-        """Where a header ends that begins here; it may stand again, as on each printed page."""
+        """Return the index just after the header that begins at `rows[at]`, or 0 if none does.
+
+        A header that is repeated, as on each printed page, is marked as a header too.
+        """
         if self.table and not self._is_heading(rows[at]) and (again := self._again(self.table, rows, at)):
             self._say(OperationKind.HEADING, rows[at], rows[at + again.end - 1])
         end = at
@@ -244,7 +271,7 @@ class TableProposer:
             self.page_ends.add(self.last)
             self.last = header[-1].number
             return
-        # A 単票 with its headings above their values: other headings for the one entry.
+        # A single-record form (単票) with headings above its values: the new headings belong to the same entry.
         if below and before and len(before.entries) == 1 and table.labels and table.labels.isdisjoint(self.labels):
             self._say(OperationKind.CONTINUE, below[0], below[0])
             table.entries, table.groups = before.entries, {}
@@ -260,7 +287,10 @@ class TableProposer:
                 self.area.bands[row.number] = name
 
     def _foot(self, table: Table, rows: Sequence[SheetRow]) -> int:
-        """Where lone lines begin that an empty row parts from the table's end."""
+        """Return the index at which the footer begins, or `len(rows)` if there is none.
+
+        The footer is the one-cell rows at the end of the table that follow an empty row.
+        """
         foot = at = len(rows)
         while len(table.required) > 1 and at > 1 and len(filled(rows[at - 1])) == 1 and not is_joined(rows[at - 1]):
             at -= 1
@@ -283,7 +313,8 @@ class TableProposer:
                 self.area.bands[row.number] = department_in(row.cells[cells[0]], is_between=True)
             if not goes_on or why == LeftOut.TITLE:
                 self.above, self.gone = row if why in _ENTRIES else None, why
-                table.entries += [row] * (why in (LeftOut.HIDDEN, LeftOut.STRUCK))  # it still says its department
+                # its department still applies to the rows below
+                table.entries += [row] * (why in (LeftOut.HIDDEN, LeftOut.STRUCK))
         elif self.area.mask(OperationKind.CONTINUE, row.number):
             return
         elif goes_on and self._say(OperationKind.CONTINUE, row, row):
@@ -309,7 +340,8 @@ class TableProposer:
             gone = {at for at, left in row.unstruck.items() if not left.strip()}
             if len(gone.intersection(cells)) * 2 > len(cells) or not gone.isdisjoint(table.required[:1]):
                 return LeftOut.STRUCK
-        leading = [row.cells[at] for at in (cells[0], *table.required[:1]) if at in cells]  # further on, 例： describes
+        # in later cells, 例： only introduces a description
+        leading = [row.cells[at] for at in (cells[0], *table.required[:1]) if at in cells]
         is_hint = len(cells) > 1 and not table.entries and all(_HINT.fullmatch(row.cells[at].strip()) for at in cells)
         if is_hint or any(map(EXAMPLE.match, leading)):
             return LeftOut.EXAMPLE
@@ -320,7 +352,7 @@ class TableProposer:
         return _why_not_alone(table, row, cells[0], goes_on=goes_on) if len(cells) == 1 else None
 
     def _is_page_margin(self, table: Table, row: SheetRow, cells: list[int]) -> bool:
-        """A row of nothing but a page's number, the title again, or the headings of its own columns."""
+        """Return whether the row contains only a page number, the repeated title or repeated column headings."""
         return len(cells) < 4 and all(
             (is_page_mark(text := row.cells[at].strip()) and not (at in table.dates and text[0].isdigit()))
             or (at in table.sources and text == table.sources[at].heading)
@@ -329,7 +361,11 @@ class TableProposer:
         )
 
     def _propose_carries(self) -> None:
-        """A value that no entry repeats from the one above it is said once. An export says everything."""
+        """Propose filling down the blanks of columns whose value is written once for several entries.
+
+        A column qualifies if no entry repeats the value above it. A table with an id column is an export, and is
+        skipped.
+        """
         table = self.table
         if table is None or any(column.attribute == "id" for column in table.columns.values()):
             return

@@ -1,4 +1,4 @@
-"""The questions of an import, alike ones together, each with the answers that the review page offers."""
+"""Groups an import's open questions for the review page, each group with the answers that the page lists."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -14,12 +14,12 @@ from nerima_core.exchange.options import LeftOut, Options
 from nerima_core.exchange.questions import Question, wording
 from nerima_core.exchange.rows import RowLocation
 
-LISTED = 30  # questions on the page; the next come as these are answered
-PLACES = 5  # named for one question
-MOST_RANGES = 50  # that one answer operates on
+LISTED = 30  # the most questions on the page; more appear as these are answered
+PLACES = 5  # the most locations listed for one question
+MOST_RANGES = 50  # the most ranges that one answer operates on
 PROPOSALS = 30
 ACCEPT = "accept"
-MOST_CHOICES = 200  # beside a question; 値の対応 has all
+MOST_CHOICES = 200  # listed beside a question; the value mapping page (値の対応) has them all
 MISSING = "ファイルに列がありません。該当する列の取込先を選択するか、値を入力してください。"
 _SHAPES = (
     ("list", "一覧（1行が1件）"),
@@ -35,7 +35,7 @@ _DONE = {
 
 
 def of_draft(draft: Draft) -> list[Question]:
-    """What a row asks: a cell that cannot be read is open too."""
+    """Return the open questions of an imported row, including one for each cell with an error."""
     asked = {(question.column, question.message) for question in draft.questions}
     faults = [fault for fault in draft.faults if fault.column and (fault.column, fault.message) not in asked]
     unknown = {one.column: one.value for one in draft.unknown}
@@ -46,10 +46,10 @@ def of_draft(draft: Draft) -> list[Question]:
 def as_json(
     found: ParsedImport, drafts: Sequence[Draft], fates: Fates, options: Options, missing: Sequence[str] = ()
 ) -> dict[str, Any]:
-    """For the review page: the questions, the sheets with the numbers of their fates, and what the reader did."""
+    """Return the review page's JSON: the grouped questions, each sheet's cell counts, and the automatic operations."""
     groups = _Groups(found, fates)
     if doubted := [one for one in found.loose if one.question.topic == sheet_type.TOPIC]:
-        groups.add_shape(doubted)  # all else follows from its answer
+        groups.add_shape(doubted)  # every other question depends on this answer
     else:
         for question in report.column_questions(found, options):
             groups.add_column(question)
@@ -79,7 +79,10 @@ def as_json(
 
 
 class _Groups:
-    """`listed`: key → a question as the page shows it. Its `answers` are name → [label, operations]."""
+    """Collects an import's questions for the review page, grouping alike ones.
+
+    `listed` maps a question's key to the dict that the page shows. Its `answers` map a name to [label, operations].
+    """
 
     def __init__(self, found: ParsedImport, fates: Fates) -> None:
         self.found, self.fates = found, fates
@@ -135,7 +138,10 @@ class _Groups:
                 group["answers"][ACCEPT] = ["1件として扱う" if cells and question.is_risky else "このままにする", []]
 
     def _offer_value(self, group: dict[str, Any], draft: Draft, label: str) -> None:
-        """For a cell that is wrong: what an unknown value may mean; for an empty one, a value or the one above."""
+        """Add the ways to fix an invalid cell to the question `group`.
+
+        An unknown value gets choices to map it to. An empty cell can be entered, or filled from the row above.
+        """
         unknown = next((one for one in draft.unknown if one.column == label), None)
         if unknown and group["count"] == 1:
             near = report.nearest(unknown.value, unknown.choices)
@@ -148,7 +154,10 @@ class _Groups:
                 group["answers"][OperationKind.CARRY] = [OperationKind.CARRY.label, [carry.as_json()]]
 
     def add_shape(self, doubted: Sequence[OpenCells]) -> None:
-        """Where every sheet is in doubt, the answer names none, and so holds for the next files too."""
+        """Add the question whether the `doubted` sheets are lists, single-record forms (単票) or transposed lists.
+
+        If it concerns every sheet, the answers name no sheet, so that they also apply to later files.
+        """
         is_all = len(doubted) == sum(not layout.why for layout in self.found.layouts)
         sheets = [""] if is_all else [one.place.sheet for one in doubted]
         group = self._group(doubted[-1].question, RowLocation("", 0), None, is_shape=True) or {}
@@ -182,7 +191,11 @@ class _Groups:
 
 
 def _offer(group: dict[str, Any], cells: OpenCells) -> None:
-    """One answer is for all that are alike: by their likeness, else for each of the first."""
+    """Add the operations that would resolve `cells` to the answers of the question `group`.
+
+    Alike rows share one operation if they can be matched by likeness. Otherwise each range gets its own, up to
+    MOST_RANGES.
+    """
     for kind in cells.kinds:
         operations = group["answers"].setdefault(kind, [kind.label, []])[1]
         if cells.like and group["count"] > 1:
@@ -192,7 +205,10 @@ def _offer(group: dict[str, Any], cells: OpenCells) -> None:
 
 
 def _proposals(layout: Layout) -> list[dict[str, str]]:
-    """What the reader did by itself and the clerk has not undone; the items of a 単票 go without saying."""
+    """Describe the operations that the importer applied to the sheet by itself and the clerk has not undone.
+
+    Those on the single items of a form (単票) are not listed.
+    """
     if layout.why:
         words = f"「{layout.name}」を除外しました（{layout.why.label}）。"
         return [{"words": words, "kind": OperationKind.LEAVE, "range": "", "sheet": layout.name}]

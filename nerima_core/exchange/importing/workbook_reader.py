@@ -1,4 +1,4 @@
-"""Runs the reader over the files of one import, and keeps what it did and what it leaves open."""
+"""Parses the files of one import into entries, and records how they were read and which questions are open."""
 
 import re
 from bisect import bisect_left
@@ -22,7 +22,8 @@ from nerima_core.exchange.options import LeftOut, Options
 from nerima_core.exchange.questions import Question
 from nerima_core.exchange.rows import Omitted, Record, RowLocation, SourceColumn
 
-# Offered as columns: some books say the department nowhere else, and a 単票 may go on under its table.
+# Extra columns that can be mapped. Some workbooks name the department only in a sheet's name or a title, and a
+# single-record form (単票) may continue below its table.
 SHEET_NAME, BAND, OUTSIDE = BESIDE = ("シート名", "表題・小見出しの課名", "表の外の文")
 EXAMPLES = 3
 PUBLIC_COPY = "公表用のCSVです。公表しない内容が省かれているため、登録済みの値は書き換えません。"
@@ -30,7 +31,7 @@ WHICH_SIDE = (
     "列「{heading}」が、利用する側と保有する側のどちらのものか分かりません。「{label}」でよいか確認してください。"
 )
 _OF_SHAPE = (OperationKind.HEADING, OperationKind.SWAP, OperationKind.FORM, "")
-_PUBLIC_FRAME = {"識別子", "アドレス"}  # docs/public-site.md
+_PUBLIC_FRAME = {"識別子", "アドレス"}  # the extra columns of a public CSV (docs/public-site.md)
 _EXAMPLE_SHEET = re.compile("記入例|記載例|入力例|作成例")
 _TITLE = re.compile(
     r"[^:：、。]{0,40}(?:[簿票表届書帳]|一覧|様式(?:第?\d+号?)?|号様式|関係|現在)(?:[（(][^:：、。]{0,20}[)）])?|[-\s\d/]+"
@@ -39,14 +40,14 @@ _TITLE = re.compile(
 
 @dataclass
 class ParsedImport:
-    """The entries of the files under the register's headings, and how they were found.
+    """The entries parsed from an import's files, under the register's headings, with details of how they were read.
 
     labels    the register's headings that the files have
-    sources   the file's columns by heading, each once; `examples` has some values of each that has any
-    sheets    the names of all sheets that hold a table of the register, read or skipped
-    loose     the questions about what is in no entry; `open` has the answers to those of the entries
-    refusals  why no entry can be checked yet; the sheets can still be shown and operated on
-    copied    the characters that 同上 and its like have added
+    sources   the file's columns by heading, each once; `examples` has a few values of each non-empty column
+    sheets    the names of all sheets that contain a table of the register, whether read or skipped
+    loose     the questions about content outside any entry; `open` has the possible answers for the entries' questions
+    refusals  why no entry can be validated yet; the sheets can still be shown and operated on
+    copied    the number of characters added by expanding 同上 (ditto) and the like
     """
 
     encoding: str
@@ -55,7 +56,8 @@ class ParsedImport:
     labels: list[str] = field(default_factory=list)
     sources: dict[str, SourceColumn] = field(default_factory=dict)
     examples: dict[str, list[str]] = field(default_factory=dict)
-    paragraphs: list[str] = field(default_factory=list)  # outside a 単票's table, as a question quotes them
+    # text outside a form's table, shortened for quoting in a question
+    paragraphs: list[str] = field(default_factory=list)
     omitted: list[Omitted] = field(default_factory=list)
     sheets: list[str] = field(default_factory=list)
     headers: list[str] = field(default_factory=list)
@@ -68,12 +70,12 @@ class ParsedImport:
 
     @property
     def left_aside(self) -> list[str]:
-        """The file's headings that go nowhere."""
+        """The file's headings that are not mapped to any register column."""
         return [heading for heading, source in self.sources.items() if not source.target and heading not in BESIDE]
 
 
 def layouts_of(books: Sequence[Book], options: Options) -> Iterator[Layout]:
-    """Each sheet with anything in it, under the name that its rows are told by."""
+    """Yield a Layout for each non-empty sheet, named after the file and the sheet where there are several."""
     operations = [Operation.of(one) for one in options.operations]
     for book in books:
         sheets = [sheet for sheet in book.sheets if sheet.rows]
@@ -83,7 +85,7 @@ def layouts_of(books: Sequence[Book], options: Options) -> Iterator[Layout]:
 
 
 def understand(books: Sequence[Book], columns: Sequence[Column], options: Options) -> ParsedImport:
-    """Raises TableError beyond a limit."""
+    """Parse the workbooks into entries for the register's `columns`. Raises TableError if a size limit is exceeded."""
     headings = Headings(columns, options.columns)
     encodings = [book.encoding for book in books]
     found = ParsedImport("cp932" if "cp932" in encodings else encodings[0], list(layouts_of(books, options)))
@@ -111,7 +113,9 @@ def understand(books: Sequence[Book], columns: Sequence[Column], options: Option
 
 
 class _Proposer:
-    """Proposes for the sheets in their order: one may go on with the 単票 or the table of the one before."""
+    """Proposes how to read each sheet, in order, because a sheet may continue the previous one's form
+    (単票) or table.
+    """
 
     def __init__(self, headings: Headings, options: Options) -> None:
         self.headings, self.options = headings, options
@@ -119,7 +123,7 @@ class _Proposer:
         self.table: Table | None = None
 
     def propose(self, layout: Layout) -> set[str]:
-        """The register's columns that the sheet has."""
+        """Propose the operations for reading the sheet, and return the register headings found in it."""
         rows, headings = layout.rows, self.headings
         start, _, across = header = find_header(rows, headings, self.options.header_row)
         is_table = across > 1 and across >= len(filled(rows[start]))  # a row of nothing but headings
@@ -159,7 +163,10 @@ class _Proposer:
 
 
 def _choose_sheets(found: ParsedImport, proposer: _Proposer, options: Options) -> None:
-    """A cover or a list of codes names few of the register's columns beside the sheet that names most."""
+    """Decide which sheets to import, and propose how to read them.
+
+    A sheet with far fewer register columns than the best one, such as a cover or a list of codes, is excluded.
+    """
     labels = {}
     for layout in found.layouts:
         layout.why = _why_not(layout, options)
@@ -179,7 +186,7 @@ def _choose_sheets(found: ParsedImport, proposer: _Proposer, options: Options) -
 
 
 def _is_wanted(layout: Layout) -> bool:
-    """The clerk has worked on this very sheet."""
+    """Return whether the clerk has applied an operation to this particular sheet."""
     return any(one.sheet == layout.name for one in layout.operations)
 
 
@@ -197,14 +204,20 @@ def _why_not(layout: Layout, options: Options) -> LeftOut | None:
 
 
 def _doubt_sheet(found: ParsedImport, layout: Layout) -> None:
-    """One that has rows of several cells may be the register under other headings, or the rest of a 単票."""
+    """Add a question about an excluded sheet if it has rows of several cells.
+
+    It may be the register under other headings, or the rest of a single-record form (単票).
+    """
     if sum(len(filled(row)) > 1 for row in layout.rows[:30]) > (layout.book.encoding != "docx"):
         words = f"「{layout.name}」（{summary(layout.rows[0])[:30]}…）には台帳の見出しがないため、読み取っていません。"
         found.loose.append(OpenCells(Question("", words, topic="sheet"), RowLocation(layout.name, 0)))
 
 
 def _asides(found: ParsedImport, layout: Layout, blocks: list[Block], headings: Headings) -> None:
-    """What lies outside the cells. Around a single entry, the paragraphs can be given to one of its fields."""
+    """Record the sheet's content outside its cell values, such as text boxes and images, as omissions or questions.
+
+    If the sheet has only one entry, its paragraphs become an extra column that can be mapped to a field.
+    """
     records = [record for block in blocks for record in block.records]
     paragraphs = []
     for aside in () if layout.why else layout.sheet.asides:
@@ -232,7 +245,7 @@ def _entry_at(layout: Layout, row: int, column: int) -> tuple[Record | None, Sou
 
 
 def _ask_about_cell(layout: Layout, aside: NonCellContent, text: str) -> None:
-    """What the reader could not render matters in a cell that is stored."""
+    """Add a question to the entry if one of its imported cells could not be read as it is displayed."""
     if aside.column is None or layout.mask(OperationKind.LEAVE, aside.row) >> aside.column & 1:
         return
     record, source = _entry_at(layout, aside.row, aside.column)
@@ -242,7 +255,10 @@ def _ask_about_cell(layout: Layout, aside: NonCellContent, text: str) -> None:
 
 
 def _ask_about(found: ParsedImport, layout: Layout, aside: NonCellContent, place: RowLocation, text: str) -> None:
-    """A circle or an unknown mark on an entry may be its answer."""
+    """Add a question about content that is not imported, such as an image or a symbol.
+
+    One that lies on an entry is attached to that entry, because a circle or a mark may be its answer.
+    """
     words = f"{aside.kind}「{text}」は取り込みません。必要な内容は、登録される値に入力してください。"
     record = None
     if aside.kind in (NonCellKind.PICTURE, NonCellKind.SYMBOL) and aside.column is not None:
@@ -256,7 +272,10 @@ def _ask_about(found: ParsedImport, layout: Layout, aside: NonCellContent, place
 
 
 def _add_surroundings(block: Block, headings: Headings, options: Options, *, has_sheets: bool) -> None:
-    """What a required column says may stand elsewhere: in the sheet's name, in titles, or under no heading."""
+    """Map the block's unrecognized columns by their values, and add the sheet's name and titles as extra columns.
+
+    A required value, such as the department, may appear only there.
+    """
     said = {one.target for one in block.sources if any(record.cells.get(one.heading) for record in block.records)}
     lacking = headings.required - said - options.constants.keys()
     for source in (source for source in block.sources if lacking and source.is_undecided):
@@ -326,5 +345,5 @@ def _note_source(source: SourceColumn, records: Sequence[Record], found: ParsedI
 
 
 def is_open(source: SourceColumn) -> bool:
-    """Whether nobody has said what becomes of a column."""
+    """Return whether a file column is neither mapped nor dismissed. The sheet name and title columns never count."""
     return source.is_undecided and source.heading not in (SHEET_NAME, BAND)

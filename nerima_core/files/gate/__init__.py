@@ -1,4 +1,4 @@
-"""The gate for uploads that leave the office: it finds what a file holds and does not show.
+"""Examines uploads for hidden content before they leave the office. This examination is called the gate.
 
 Start at `services.py`. docs/redaction-check.md says what counts as a finding.
 """

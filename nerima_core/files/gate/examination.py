@@ -31,7 +31,10 @@ _NO_COPY_OF_LAYERS = (
 
 
 def examine(name: str, content: bytes, kind: FileType, seconds: int) -> Result:
-    """Raises Ended when `seconds` or the memory do not suffice."""
+    """Examine a PDF or workbook for hidden content in a separate process.
+
+    Raises Ended if it runs longer than `seconds` or out of memory.
+    """
     with temp_files.folder() as folder:
         return apart(lambda report: _examine(name, content, kind, Path(folder)), seconds)
 
@@ -49,7 +52,7 @@ def _examine_pdf(name: str, content: bytes, folder: Path) -> Result:
     shown = as_shown(content)
     findings = _find(content, shown, folder)
     if shown.has_doubtful_layer:
-        # A box that only Acrobat draws was meant to cover just the same.
+        # A box that only Acrobat draws was still meant to cover the text, so examine that view too.
         others = _find(content, as_shown(content, Layers), folder)
         findings += [other for other in others if other.kind in NEVER_PASSED and other not in findings]
         return Result([DOUBTFUL_LAYER, *findings], copy_refusal=_NO_COPY_OF_LAYERS)

@@ -1,7 +1,7 @@
-"""Looks once at the uploads that went out before there was a gate, because each may be a leak.
+"""Examines, once, the uploads that were sent out before the check for hidden content existed. Each may be a leak.
 
-It examines the uploads themselves: the packets that were made from them have lost their black boxes.
-The same chore has the outdated verdicts of an earlier release renewed (`inspection_results.py`).
+It examines the uploads themselves, because the packets that were made from them have lost their black boxes.
+The same periodic job renews the outdated results of an earlier release (`inspection_results.py`).
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -27,7 +27,7 @@ _GONE = "元のファイルが廃棄されたか失われているため、検�
 
 
 def register(source: Callable[[], Iterable[SentUpload]]) -> None:
-    """An app that sends uploads out calls this while the application starts."""
+    """Register a function that lists the uploads that an app has distributed or published. Call it at start-up."""
     SOURCES.append(source)
 
 
@@ -36,7 +36,11 @@ def _is_listed() -> bool:
 
 
 def queue_review(now: datetime) -> None:
-    """Queue each file by itself, so that other work need not wait for all of them."""
+    """Queue the inspection of files with outdated results and, until it is done, the review of uploads already sent
+    out.
+
+    Each file is its own task, so that other work need not wait for all of them.
+    """
     for stored in outdated_files():
         inspect_sent.enqueue(stored.pk)
     if _is_listed():
@@ -50,14 +54,20 @@ def queue_review(now: datetime) -> None:
 
 @task(priority=BACKGROUND_PRIORITY - 1)
 def inspect_sent(file_pk: int) -> None:
-    """Inspect one file for the review, which also names a file that is gone."""
+    """Inspect one file for hidden content in the worker.
+
+    A missing file is ignored here, and is listed by the review.
+    """
     with suppress(Discarded, ContentChanged), stoppable():
         inspect_file(StoredFile.objects.get(pk=file_pk), seconds=WORKER_SECONDS)
 
 
 @task(priority=BACKGROUND_PRIORITY - 2)
 def list_exposures() -> None:
-    """Write the review, which is the office's task if it lists anything."""
+    """Create the one-time review of uploads that were sent out with hidden content, unless it exists.
+
+    If it lists anything, it becomes a task for the privacy office.
+    """
     if _is_listed():
         return
     with stoppable():
@@ -84,13 +94,13 @@ def _findings_that_left(sent: SentUpload) -> list[str]:
 
 
 def reviews() -> QuerySet[ExposureReview]:
-    """Return the reviews that list anything. The first is the one at hand."""
+    """Return the exposure reviews that list any file, open ones first. The first is the current one."""
     return ExposureReview.objects.exclude(exposures=[]).order_by("-is_open", "-pk")
 
 
 @transaction.atomic
 def conclude_review(*, conclusion: str, actor: Actor) -> ExposureReview:
-    """Record what the office made of the list, which ends its task."""
+    """Record the privacy office's conclusion on the current exposure review, and close the review."""
     rules.require_action(actor, "review_exposures")
     review = reviews().select_for_update().first()
     if review is None:

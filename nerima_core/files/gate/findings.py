@@ -1,4 +1,4 @@
-"""What an upload holds and does not show. A finding names the place, never the concealed words."""
+"""The types that describe hidden content found in an upload. A finding names the location, never the hidden text."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -8,15 +8,15 @@ WHOLE_FILE = "ファイル全体"
 
 
 class Concealment(StrEnum):
-    """The values are stored."""
+    """The kinds of hidden content in an upload. The values are stored in the database."""
 
-    COVERED = "covered"  # somebody meant to black it out, so nobody may let it pass
+    COVERED = "covered"  # somebody meant to black it out, so the file may never be used as it is
     UNEVEN_BAR = "uneven_bar"  # writing may show through a scan's bar, in a copy too
-    IN_PAGE = "in_page"  # any other unseen part of a page's or a sheet's own content
+    IN_PAGE = "in_page"  # any other invisible part of a page's or a sheet's own content
     UNDRAWN = "undrawn"  # a hidden layer, or an object that no page draws
-    BESIDE_PAGES = "beside_pages"  # such as a comment or an attached file, which no packet has ever held
-    UNJUDGED = "unjudged"  # a layer, or a part of a workbook, that is not known to be plain: a person may let it pass
-    UNEXAMINED = "unexamined"  # it may have covered text, so nobody may let it pass either
+    BESIDE_PAGES = "beside_pages"  # such as a comment or an attached file, which packets never include
+    UNJUDGED = "unjudged"  # a layer or workbook part that is not known to be harmless; a person may approve it
+    UNEXAMINED = "unexamined"  # it may have covered text, so the file may never be used as it is either
 
 
 NEVER_PASSED = (Concealment.COVERED, Concealment.UNEXAMINED)
@@ -24,7 +24,10 @@ NEVER_PASSED = (Concealment.COVERED, Concealment.UNEXAMINED)
 
 @dataclass(frozen=True)
 class Concealed:
-    """`page` counts from 1, and is None for a workbook or the file as a whole."""
+    """One finding of hidden content in an upload.
+
+    `page` counts from 1, and is None for a workbook or the whole file.
+    """
 
     kind: str
     what: str
@@ -37,7 +40,10 @@ class Concealed:
 
 @dataclass(frozen=True)
 class Result:
-    """A PDF with findings has a `copy` without them, unless `copy_refusal` says why not."""
+    """The outcome of examining an upload for hidden content.
+
+    A PDF with findings normally has a `copy` without the hidden content. `copy_refusal` says why none could be made.
+    """
 
     findings: list[Concealed]
     copy: bytes | None = None
@@ -50,7 +56,7 @@ def on_page(kind: Concealment, what: str, number: int) -> Concealed:
 
 
 def picture_pages(findings: Iterable[Concealed]) -> list[int]:
-    """Return the numbers of the pages that are pictures in the copy of a PDF that could be examined."""
+    """Return the numbers of the pages that the findings require to be replaced by images in the PDF's safe copy."""
     kinds = (Concealment.COVERED, Concealment.UNEVEN_BAR, Concealment.IN_PAGE)
     return sorted({finding.page for finding in findings if finding.page and finding.kind in kinds})
 
@@ -60,5 +66,5 @@ DOUBTFUL_LAYER = Concealed(Concealment.UNJUDGED, "閲覧ソフトによって表
 SPELLING_FONT = "フォントに、非表示の文字の並びが残っています"
 LEFT_IN_FONT = Concealed(Concealment.UNDRAWN, "フォントに、どのページにもない文字（削除した文字など）が残っています")
 UNTRIMMED_FONT = "使用していない文字をフォントから除けないため、写しでは画像になります"
-# A person can check a workbook in Excel itself, so this one may pass.
+# A person can check a workbook in Excel itself, so a file with this finding may be approved as it is.
 UNREAD_WORKBOOK = Concealed(Concealment.UNJUDGED, "構成が複雑であるか一部を読み取れないため、判定できません")

@@ -12,13 +12,16 @@ _TEXT_AREA = forms.Textarea(attrs={"rows": 3, "class": "in-t"})
 
 
 class ClearanceForm(ProjectForm):
-    """Nothing is chosen beforehand, because this is a verdict."""
+    """A form for deciding how a file with hidden content may be used.
+
+    Nothing is preselected, as a person must decide.
+    """
 
     clearance = forms.ChoiceField(label="取扱い", widget=forms.RadioSelect)
     reason = forms.CharField(label="理由", required=False, widget=_TEXT_AREA, validators=[reason_text])
 
     def offer(self, inspection: FileInspection) -> None:
-        """Set the choices that the findings allow."""
+        """Limit the choices of `clearance` to those that the inspection's findings allow."""
         choices = [(choice.value, choice.label) for choice in inspection.possible_clearances]
         if inspection.handling:
             choices.append((_HOLD, "配布・公表を保留"))
@@ -29,13 +32,13 @@ class ClearanceForm(ProjectForm):
         field.choices = choices
 
     def clean_clearance(self) -> str:
-        """The service takes an empty clearance to hold the file back."""
+        """Return the chosen clearance, or "" for the choice to withhold the file, which is what the service expects."""
         chosen: str = self.cleaned_data["clearance"]
         return "" if chosen == _HOLD else chosen
 
 
 class ConclusionForm(ProjectForm):
-    """Asks what the office has made of the files that went out."""
+    """A form for the privacy office's conclusion on files that were sent out with hidden content."""
 
     conclusion = forms.CharField(
         label="確認の結果",

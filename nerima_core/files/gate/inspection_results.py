@@ -1,4 +1,4 @@
-"""Stores the result of an examination, and says which stored results no longer count."""
+"""Stores the result of examining an upload for hidden content, and decides which stored results are outdated."""
 
 from dataclasses import asdict
 
@@ -20,7 +20,7 @@ COPY_PURPOSE = "outgoing-copy"
 
 
 def current_inspection(stored: StoredFile) -> FileInspection | None:
-    """Return None for a file that must be examined, for the first time or again."""
+    """Return the file's stored inspection, or None if it has none or that is outdated."""
     inspection = known_inspection(stored)
     if inspection is None or _is_outdated(inspection):
         return None
@@ -28,7 +28,7 @@ def current_inspection(stored: StoredFile) -> FileInspection | None:
 
 
 def outdated_files() -> list[StoredFile]:
-    """Return the uploads whose verdict an earlier edition gave, and which must be examined again."""
+    """Return the uploads that an earlier edition of the hidden-content check examined, which must be examined again."""
     earlier = FileInspection.objects.filter(digest=OuterRef("digest"), purpose=OuterRef("purpose"), edition__lt=EDITION)
     return list(StoredFile.objects.filter(Exists(earlier), discarded_at=None))
 
@@ -48,13 +48,20 @@ def _is_online(stored: StoredFile) -> bool:
 
 
 def _must_stay_held(earlier: FileInspection, stored: StoredFile) -> bool:
-    """A person's hold is stored just as no decision is, so only the trail tells them apart."""
+    """Return whether a withheld file must stay withheld after it is examined again.
+
+    It must if it is on the public pages, or if a person has decided on it. Only the audit trail distinguishes a
+    person's hold from no decision.
+    """
     return earlier.is_held and (earlier.history.filter(action="clear_file").exists() or _is_online(stored))
 
 
 @transaction.atomic
 def record(stored: StoredFile, result: Result) -> FileInspection:
-    """Store the result, and how the file goes out until a person decides."""
+    """Store the result of examining a file, with its interim handling until a person decides.
+
+    An up-to-date inspection that already exists is returned unchanged.
+    """
     key = {"digest": stored.digest, "purpose": stored.purpose}
     inspection = FileInspection.objects.select_for_update().filter(**key).first()
     if inspection and not _is_outdated(inspection):  # another process, or a person, was quicker
@@ -89,7 +96,7 @@ def _start_afresh(inspection: FileInspection, stored: StoredFile, result: Result
     inspection.clearance = ""
     inspection.grounds = ""
     inspection.interim = ""
-    # A file that is online before its first examination went up without the gate, and may be a leak.
+    # A file that is online before its first examination was published unchecked, and may be a leak.
     if result.copy and not _is_online(stored):
         inspection.interim = Interim.COPY
     elif inspection.is_unjudged and _is_online(stored):
@@ -101,9 +108,10 @@ def copy_name(stored: StoredFile) -> str:
 
 
 def _renew(inspection: FileInspection, stored: StoredFile, result: Result) -> None:
-    """What was withheld stays so, and a decision holds while the new findings allow it.
+    """Update an outdated inspection with a new result, and add newly found leaks to the exposure review. Does not save.
 
-    Nobody has let a new finding pass, so a file that has not gone out needs another decision.
+    A file that must stay withheld does, and a decision stays while the new findings allow it. A file that was approved
+    as it is but not yet sent out needs another decision if more hidden content is found.
     """
     stays_held = _must_stay_held(inspection, stored)
     if stays_held and not result.findings:

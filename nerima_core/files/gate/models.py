@@ -1,4 +1,4 @@
-"""What the gate has found in an upload and what a person decided, and the reviews of what went out unchecked."""
+"""Models for the hidden content found in uploads, the decisions on it, and the reviews of files already sent out."""
 
 from django.db import models
 
@@ -6,27 +6,28 @@ from nerima_core.common.validators import reason_text
 from nerima_core.files.gate.findings import NEVER_PASSED, Concealed, Concealment
 from nerima_core.history.models import TrackedModel
 
-EDITION = 4  # of the examination. Raising it has every stored file examined again (verdicts.py).
+EDITION = 4  # of the examination. Raising it has every stored file examined again (inspection_results.py).
 
 
 class Clearance(models.TextChoices):
-    """A file with findings goes out in one of these ways."""
+    """A person's decision on how a file with hidden content is sent out: as a safe copy, or as it is."""
 
     COPY = "copy", "表示されている内容だけの写しを使用"
     AS_IS = "as_is", "支障がないため、そのまま使用"
 
 
 class Interim(models.TextChoices):
-    """What happens to a file with findings until a person decides. Without one it is held back."""
+    """How a file with hidden content is handled until a person decides. With no such value, the file is withheld."""
 
     COPY = "copy", "写しを自動で使用"
     ONLINE = "online", "掲載を継続"
 
 
 class FileInspection(TrackedModel):
-    """One row serves every upload with the same content and purpose, as when a paper is carried to the next meeting.
+    """The result of examining an upload for hidden content, and the decision on how to use the file.
 
-    It has no foreign key to the upload, because disposal keeps a file that another row names.
+    One row serves every upload with the same content and purpose, as when a meeting paper is carried to the next
+    meeting. It has no foreign key to the upload, because disposal keeps a file that another row refers to.
     """
 
     digest = models.CharField("ダイジェスト（SHA-256）", max_length=64)
@@ -58,7 +59,7 @@ class FileInspection(TrackedModel):
 
     @property
     def handling(self) -> str:
-        """Return the Clearance, else the Interim, else nothing."""
+        """How the file is handled: the Clearance that a person chose, else the Interim value, else ""."""
         return self.clearance or self.interim
 
     @property
@@ -71,22 +72,25 @@ class FileInspection(TrackedModel):
 
     @property
     def is_passed(self) -> bool:
-        """Say whether the upload itself may go out."""
+        """Whether the upload itself may be sent out: it has no findings, or a person has approved it as it is."""
         return not self.has_findings or self.clearance == Clearance.AS_IS
 
     @property
     def is_held(self) -> bool:
-        """A held file is neither distributed nor published anew."""
+        """Whether the file is withheld, so that neither it nor a copy may be newly distributed or published."""
         return not (self.is_passed or self.uses_copy)
 
     @property
     def is_unjudged(self) -> bool:
-        """Say whether nothing is known to be concealed, though not all of the file is understood."""
+        """Whether the file's only findings are parts that could not be judged, with nothing known to be hidden."""
         return {finding.kind for finding in self.concealed} == {Concealment.UNJUDGED}
 
     @property
     def possible_clearances(self) -> list[Clearance]:
-        """What was blacked out never goes out as it is."""
+        """The clearances that a person may choose for the file.
+
+        A file with blacked-out or unexamined content can never be used as it is.
+        """
         possible = []
         if self.copy_id:
             possible.append(Clearance.COPY)
@@ -97,10 +101,10 @@ class FileInspection(TrackedModel):
 
 
 class ExposureReview(TrackedModel):
-    """Lists the packets and published files that went out with concealed content (`exposures.py`)."""
+    """A review of the packets and published files that were sent out with hidden content (`exposures.py`)."""
 
     BEFORE_THE_GATE = 1  # the keys of the only two rows
-    WORKBOOKS = 2  # whatever a later edition finds, in PDFs too
+    WORKBOOKS = 2  # despite the name, whatever a later edition finds, in PDFs too
 
     exposures = models.JSONField("配布・公表済みのファイル", default=list, blank=True)
     is_open = models.BooleanField("未確認")

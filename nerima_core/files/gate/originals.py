@@ -1,4 +1,4 @@
-"""Says who gets the original of an upload that leaves the office, and gives its other readers the copy."""
+"""Decides who may download the original of an upload that leaves the office, and gives other readers the safe copy."""
 
 from io import BytesIO
 from typing import IO
@@ -18,7 +18,10 @@ from nerima_core.organization.models import Assignment, User
 
 
 def needs_original(user: User, stored: StoredFile) -> bool:
-    """Say whether the user decides on the file, belongs to the 課 that uploaded it, or approves it."""
+    """Return whether the user needs the original upload rather than its safe copy.
+
+    That is so if they decide on its hidden content, belong to the department that uploaded it, or approve it.
+    """
     return (
         rules.may(user, "clear_file")
         or _is_of_uploading_department(user, stored)
@@ -27,7 +30,10 @@ def needs_original(user: User, stored: StoredFile) -> bool:
 
 
 def _is_of_uploading_department(user: User, stored: StoredFile) -> bool:
-    """The day of the upload counts, so the original does not follow its uploader to another 課."""
+    """Return whether the user is currently in a department to which the uploader belonged on the day of the upload.
+
+    So access to the original does not follow its uploader to another department.
+    """
     if stored.owner_id is None:
         return False
     assignments = Assignment.objects.as_of(timezone.localdate(stored.stored_at))
@@ -35,7 +41,10 @@ def _is_of_uploading_department(user: User, stored: StoredFile) -> bool:
 
 
 def open_for(user: User, stored: StoredFile) -> tuple[str, IO[bytes]]:
-    """Return the name and content that one of the file's readers gets. Raises DomainError and StillInspecting."""
+    """Open the file for a permitted reader, and return its name and content: the original, or else a safe copy.
+
+    Raises DomainError if the reader can be given neither, and StillInspecting.
+    """
     purpose = purposes.get(stored.purpose)
     if not purpose.is_gated or stored.discarded_at or needs_original(user, stored):
         return stored.name, open_content(stored)
@@ -58,7 +67,10 @@ def open_for(user: User, stored: StoredFile) -> tuple[str, IO[bytes]]:
 
 
 def _went_out_concealing(uploads: list[SentUpload]) -> bool:
-    """A packet from before the gate holds what its uploads conceal."""
+    """Return whether any of the uploads was sent out with hidden content that nobody has approved.
+
+    A packet that was made before the check existed still contains what its uploads hide.
+    """
     by_key = {sent.stored.pk: sent for sent in uploads}
     doubtful = [file for file in flagged(sent.stored for sent in uploads) if not file.inspection.is_passed]
     return any(by_key[file.stored.pk].findings_that_left(file.inspection) for file in doubtful)

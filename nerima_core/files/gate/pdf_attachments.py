@@ -8,14 +8,17 @@ from nerima_core.files.redaction import objects
 
 
 def embedded_files(pdf: pikepdf.Pdf) -> set[objects.Number]:
-    """Return one stream for each. An associated file (/AF) need not be among the document's attachments."""
+    """Return the object number of one stream for each file embedded in the PDF.
+
+    This includes associated files (/AF), which need not be among the document's attachments.
+    """
     stored = [[stream.objgen for stream in _streams_of(item)] for item in objects.dictionaries(pdf)]
     listed = {number for numbers in stored for number in numbers}
     return {numbers[0] for numbers in stored if numbers} | {item.objgen for item in _typed(pdf)} - listed
 
 
 def drop_embedded_files(pdf: pikepdf.Pdf) -> None:
-    """Marked content, a font or a mask can carry one into a copy."""
+    """Remove every embedded file from the PDF, in place. Marked content, a font or a mask can carry one into a copy."""
     for stream in _typed(pdf):
         stream.write(b"")
     for item in [item for item in objects.dictionaries(pdf) if _streams_of(item)]:

@@ -1,4 +1,4 @@
-"""The copy of a PDF that holds only what a reader sees: each page that conceals something becomes a picture."""
+"""Makes a safe copy of a PDF that contains only what a reader sees. Each page with hidden content becomes an image."""
 
 from collections.abc import Sequence
 from io import BytesIO
@@ -18,7 +18,10 @@ from nerima_core.printing.uploads.pages import to_bytes
 
 
 def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concealed], folder: Path) -> bytes:
-    """Copy `shown`, the pages of the upload `content`. Raises FileRefused where a picture would leak too."""
+    """Return a copy of the PDF without its hidden content, in which the pages that hide something are images.
+
+    `content` is the upload and `shown` its pages as a reader sees them. Raises FileRefused if an image would leak too.
+    """
     with pikepdf.open(BytesIO(content)) as original:
         refuse_marked(name, original)
     refuse_see_through(name, _pages_with(Concealment.UNEVEN_BAR, findings))
@@ -55,7 +58,10 @@ def _pages_with(kind: Concealment, findings: Sequence[Concealed]) -> list[int]:
 
 
 def _erase_traces(pictures: pikepdf.Pdf, shown: bytes, numbers: list[int]) -> None:
-    """A picture keeps a name that has nearly its ground's colour, and nobody looks at the copy before it goes out."""
+    """Erase the traces of hidden text from the images of the pages `numbers`.
+
+    An image retains a name that has nearly the background's colour, and nobody looks at the copy before it is sent out.
+    """
     with pikepdf.open(BytesIO(shown)) as drawn:
         drop_font_bitmaps(drawn)
         for number in numbers:
@@ -71,7 +77,10 @@ def _erase_traces(pictures: pikepdf.Pdf, shown: bytes, numbers: list[int]) -> No
 
 
 def _save_only(pdf: pikepdf.Pdf, numbers: list[int], path: Path) -> None:
-    """Tiny blank pages stand for the others, so that a refusal names the page by its own number."""
+    """Save only the pages `numbers` of the PDF to `path`.
+
+    Tiny blank pages take the place of those in between, so that an error message gives the original page number.
+    """
     with pikepdf.new() as chosen:
         for number in range(1, max(numbers) + 1):
             if number in numbers:
@@ -82,7 +91,10 @@ def _save_only(pdf: pikepdf.Pdf, numbers: list[int], path: Path) -> None:
 
 
 def _replace(pdf: pikepdf.Pdf, page: pikepdf.Page, pictures: pikepdf.Pdf, picture: pikepdf.Page) -> None:
-    """The page's own object is rewritten: a link from another page would keep a replaced one in the file."""
+    """Replace the content of `page` with that of the image page `picture`.
+
+    The page object is rewritten in place, because a link from another page would keep a replaced object in the file.
+    """
     for key in set(page.obj.keys()) - {"/Type", "/Parent", "/UserUnit"}:
         del page.obj[key]
     for key in ("/MediaBox", "/Resources", "/Contents"):

@@ -17,12 +17,12 @@ from nerima_core.files.redaction import objects
 from nerima_core.files.redaction.glyphs import UNKNOWN, Font, font_key
 from nerima_core.files.redaction.interpreter import Painting
 
-_REACH = 3  # letters that a font skips because it has them already
+_REACH = 3  # allows for letters that a font skips because it has them already
 _SUBSET_NAME = re.compile(r"/[A-Z]{6}\+")
 
 
 def trim_fonts(copy: pikepdf.Pdf) -> None:
-    """Take out of each font what the pages do not draw. Raises ValueError if one keeps anything else."""
+    """Remove from each font the glyphs that no page draws. Raises ValueError if a font cannot be fully trimmed."""
     fonts: dict[object, Font] = {}
     for page in copy.pages:
         Painting.of(page, copy, fonts)
@@ -33,7 +33,10 @@ def trim_fonts(copy: pikepdf.Pdf) -> None:
 
 
 def untrimmable_pages(shown: bytes, pictures: Sequence[int]) -> list[Concealed]:
-    """Return the pages, other than `pictures`, that draw with a font that `trim_fonts` could not trim."""
+    """Return a finding for each page that uses a font from which the unused glyphs cannot be removed.
+
+    The pages in `pictures` become images, and are skipped.
+    """
     fonts: dict[object, Font] = {}
     users: dict[Font, dict[int, set[int]]] = defaultdict(lambda: defaultdict(set))
     numbers: set[int] = set()
@@ -50,9 +53,9 @@ def untrimmable_pages(shown: bytes, pictures: Sequence[int]) -> list[Concealed]:
 
 
 def left_over_letters(fonts: Iterable[Font]) -> list[Concealed]:
-    """Find a subset that has letters which no page draws, once all pages have been painted with `fonts`.
+    """Return a finding if a subset font has letters that no page draws. Call it after painting all pages with `fonts`.
 
-    A subset is made of the letters of its document, so these are what an editor left of deleted words.
+    A subset is made of its document's letters, so these are left over from deleted words.
     """
     subsets = [font for font in fonts if _SUBSET_NAME.match(str(font.spec.get("/BaseFont", "")))]
     undrawn = (font.letters(font.known_codes - font.drawn) for font in subsets)
@@ -67,10 +70,11 @@ def _is_font(item: pikepdf.Object) -> bool:
 def find(
     original: pikepdf.Pdf, drawn: pikepdf.Pdf, seen: Sequence[str], pictures: Sequence[int], layered: Sequence[int]
 ) -> Iterator[Concealed]:
-    """Find the fonts that spell concealed text, and the pages whose own glyphs do so even in a trimmed font.
+    """Yield findings for fonts whose glyph order spells hidden text, and for pages where trimming the font would not
+    help.
 
-    `drawn` has the pages as they are shown. `seen` is the text that one reads on each.
-    `pictures` and `layered` number the pages that become pictures, and those that have lost a hidden layer.
+    `drawn` has the pages as they are shown, and `seen` the visible text of each. `pictures` and `layered` are the
+    numbers of the pages that become images, and of those that have lost a hidden layer.
     """
     kept = [page.obj.Resources for number, page in enumerate(drawn.pages, 1) if number not in pictures]
     if not kept or not (pictures or layered):
@@ -119,12 +123,15 @@ def _neighbours(text: str) -> set[str]:
 
 
 def _spelling_codes(font: Font, concealed: set[str]) -> list[int]:
-    """Return each code that makes a concealed pair with the next one. Pairs such as "ab" are in any font."""
+    """Return each character code whose letter and the next code's letter form a pair in `concealed`.
+
+    Consecutive letters such as "ab" are ignored, because any font has them.
+    """
     letters = font.letters(font.known_codes)
     pairs = {code: letters[code] + letters.get(code + 1, "") for code in letters}
     return [code for code, pair in pairs.items() if pair in concealed and ord(pair[1]) - ord(pair[0]) != 1]
 
 
 def _betraying_pages(starts: list[int], users: dict[int, set[int]]) -> list[int]:
-    # A pair is gone with either of its letters.
+    # Removing either letter breaks a pair, so take the letter that is on fewer pages.
     return sorted(set().union(*(min(users[code], users[code + 1], key=len) for code in starts)))

@@ -19,7 +19,10 @@ _WRITES_TEXT = re.compile(rb"\bBT\b.{1,2000}?[)>\]]\s*T[jJ]\b", re.DOTALL)
 
 
 def find(pdf: pikepdf.Pdf, content: bytes) -> Iterator[Concealed]:
-    """Examine `pdf`, which was opened from `content`."""
+    """Yield findings for content outside the PDF's pages: embedded files, form values, deleted pages, earlier versions.
+
+    `content` is the bytes from which `pdf` was opened.
+    """
     annotations = [annotation for page in pdf.pages for annotation in members(page.obj.get("/Annots"))]
     on_pages = objects.below(note.get("/FS") for note in annotations if note.get("/Subtype") == "/FileAttachment")
     if count := max(len(pdf.attachments), len(embedded_files(pdf) - on_pages)):
@@ -60,7 +63,10 @@ def _is_image(item: object) -> bool:
 
 
 def _has_lost_content(content: bytes) -> bool:
-    """Filling in or stamping a PDF appends to it too, so an earlier version counts only if it says more."""
+    """Return whether an earlier version inside the PDF has text or images that the current version lacks.
+
+    Filling in or stamping a PDF also appends a version, so having one is not enough.
+    """
     *earlier_ends, _ = [end.end() for end in re.finditer(rb"%%EOF", content)] or [0]
     if not earlier_ends:
         return False
@@ -71,7 +77,7 @@ def _has_lost_content(content: bytes) -> bool:
             images = _images(content[:end])
             text = _text(content[:end])
         except pikepdf.PdfError, pikepdf.PasswordError, subprocess.CalledProcessError:
-            continue  # a file that is laid out for the web has an end mark in its middle
+            continue  # a linearized PDF has an end mark in its middle
         if images - present_images or not is_read(text, present_text):
             return True
     return False

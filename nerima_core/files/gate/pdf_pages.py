@@ -1,4 +1,4 @@
-"""Finds what the pages of a PDF conceal, with the redaction check's own view of a page."""
+"""Finds hidden content in the pages of a PDF, using the redaction check's page analysis."""
 
 from collections.abc import Iterator
 from io import BytesIO
@@ -34,7 +34,7 @@ class _Page(Sheet):
                 yield Concealed(Concealment.COVERED, finding.what, finding.place, self.number)
             elif finding.is_uneven_bar:
                 yield Concealed(Concealment.UNEVEN_BAR, finding.what, finding.place, self.number)
-            elif finding.kind is not Hidden.LINK:  # the address behind a link's words is ordinary
+            elif finding.kind is not Hidden.LINK:  # the URL behind a link's text is harmless
                 yield Concealed(Concealment.IN_PAGE, finding.what, finding.place, self.number)
 
     def _is_covered(self, finding: Finding) -> bool:
@@ -60,7 +60,10 @@ class _Page(Sheet):
 
 
 def find(content: bytes, shown: ShownPages, folder: Path) -> list[Concealed]:
-    """Examine the upload `content`, whose pages a reader sees as `shown`. Call it in the limited process only."""
+    """Return all findings of hidden content in the PDF `content`, whose pages a reader sees as `shown`.
+
+    Call it only in the process that has the time and memory limits.
+    """
     found = [on_page(Concealment.UNDRAWN, "非表示のレイヤーに内容があります", page) for page in shown.with_hidden_layer]
     fonts: dict[object, Font] = {}
     texts = []
@@ -79,7 +82,7 @@ def find(content: bytes, shown: ShownPages, folder: Path) -> list[Concealed]:
             found.append(on_page(Concealment.IN_PAGE, "半透明の塗りつぶしから、下の内容が透けています", number))
         left_over = list(pdf_leftovers.find(original, content))  # first, because reading the fonts adds objects
         found.extend(pdf_fonts.find(original, drawn, texts, picture_pages(found), shown.with_hidden_layer))
-        if not found and not left_over:  # any other finding has a copy with trimmed fonts already
+        if not found and not left_over:  # with any other finding, the copy's fonts are trimmed anyway
             found = pdf_fonts.left_over_letters(fonts.values())
     found.sort(key=lambda finding: finding.page or len(texts) + 1)
     found.extend(left_over)
@@ -122,6 +125,9 @@ def _in_annotation(annotation: pikepdf.Object, is_drawn: bool, page_text: str, n
 
 
 def _is_spelled_out(value: str, page_text: str) -> bool:
-    """A field may format its value, so other letters may stand between those of the value."""
+    """Return whether the letters of a form field's value appear in the page's text in order, with or without gaps.
+
+    Gaps are allowed because a field may format its value.
+    """
     letters = iter(folded(page_text))
     return all(letter in letters for letter in folded(value))

@@ -1,4 +1,4 @@
-"""Cuts a PDF font down to some of its codes, each of which keeps its number."""
+"""Subsets a PDF font to some of its character codes, without renumbering them."""
 
 import logging
 from collections.abc import Collection, Mapping
@@ -25,10 +25,10 @@ _BLOCK = 100  # the most entries that the format allows
 
 
 def subset(pdf: pikepdf.Pdf, spec: Object, letters: Mapping[int, str]) -> bool:
-    """Keep the codes of `letters`, and say whether nothing is left of the others.
+    """Subset the font `spec` in place to the codes in `letters`, and return whether no trace of the others remains.
 
-    That is known of a font that draws nothing, of one that is not embedded and has a standard encoding, and of the
-    TrueType fonts of `_trim_program`.
+    That is certain only for a font that draws nothing, a font that is not embedded and has a standard encoding, and the
+    TrueType fonts that `_trim_program` supports.
     """
     is_composite = "/DescendantFonts" in spec
     # Under another encoding, the table and `letters` do not have the same codes.
@@ -81,7 +81,9 @@ def _empty(font: Object) -> None:
 
 
 def _trim_widths(font: Object, codes: Collection[int]) -> None:
-    """The width of a Latin letter tells which one it is."""
+    """Remove the font's glyph widths except for `codes`, because the width of a Latin letter reveals
+    which one it is.
+    """
     if "/Widths" in font:
         widths = enumerate(font.Widths.as_list(), int(font.get("/FirstChar", 0)))
         font.Widths = [width if code in codes else 0 for code, width in widths]
@@ -92,7 +94,7 @@ def _trim_widths(font: Object, codes: Collection[int]) -> None:
 
 
 def _metrics_of(codes: Collection[int], table: Object, size: int) -> list[object]:
-    """Return the entries of `codes` in a table that has `size` numbers for a glyph."""
+    """Return the entries for `codes` from a font's /W or /W2 metrics array, which has `size` numbers per glyph."""
     kept: list[object] = []
     entries = iter(table.as_list())
     for first in entries:
@@ -109,10 +111,13 @@ def _metrics_of(codes: Collection[int], table: Object, size: int) -> list[object
 
 
 def _trim_program(pdf: pikepdf.Pdf, font: Object, codes: Collection[int]) -> bool:
-    """Only TrueType is understood, and only where a code leads straight to its glyph."""
+    """Blank the embedded font program's glyphs except those of `codes`, and return whether that succeeded.
+
+    Only TrueType is supported, and only where a code maps directly to its glyph.
+    """
     if _PROGRAMS & font.FontDescriptor.keys() != {"/FontFile2"}:
         return False
-    # Word sets Latin letters so. For ASCII, this encoding, Unicode and the Macintosh's have the same codes.
+    # Word encodes Latin letters this way. For ASCII, this encoding, Unicode and the Macintosh's have the same codes.
     is_ascii = font.get("/Encoding") == "/WinAnsiEncoding" and all(code in _ASCII for code in codes)
     if "/Encoding" in font and not is_ascii:
         return False

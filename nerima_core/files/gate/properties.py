@@ -15,12 +15,12 @@ from nerima_core.history.errors import DomainError
 from nerima_core.printing import pdf_cache
 from nerima_core.printing.uploads.pages import to_bytes
 
-# XMP, the editing program's own data, and what vouches for a signature.
+# XMP metadata, the editing program's private data, and the validation data of signatures.
 _PDF_KEYS = {"/Metadata", "/PieceInfo", "/Perms", "/DSS"}
 
 
 class UnreadableFile(DomainError):
-    """A file whose properties cannot be removed does not go out."""
+    """Raised when a file's document properties cannot be removed, so that it must not be published."""
 
     template = (
         "「{}」から作成者などの情報を削除できないため、公表できません。ファイルを作成し直して、差し替えてください。"
@@ -28,7 +28,10 @@ class UnreadableFile(DomainError):
 
 
 def without_properties(stored: StoredFile) -> bytes:
-    """Return the same bytes each time. Raises UnreadableFile, and as `content_of` does."""
+    """Return the PDF or workbook without its document properties and authors' names, as the same bytes each time.
+
+    Raises UnreadableFile, and whatever `content_of` raises for a missing or damaged file.
+    """
     content = content_of(stored)  # first, so that the cache does not serve a file that is gone
     key = pdf_cache.key_of(["without properties and names", stored.digest])
     stripped = pdf_cache.find(key)

@@ -1,4 +1,4 @@
-"""Reads what the gate knows already. Nothing here examines a file."""
+"""Queries on the stored results of the check for hidden content. Nothing here examines a file."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -14,25 +14,25 @@ from nerima_core.files.kinds import FileType
 from nerima_core.files.models import FileInspection, StoredFile
 
 HELD = ""
-# A picture is not among them: it goes out redrawn (records.papers.figures).
+# Images are not examined, because they are redrawn before they are sent out (records.papers.figures).
 _EXAMINED_TYPES = (FileType.PDF, FileType.XLSX)
 
 
 @dataclass(frozen=True)
 class FlaggedFile:
-    """Pairs an upload with the inspection that has found something in it."""
+    """An upload together with the inspection that found hidden or unjudged content in it."""
 
     stored: StoredFile
     inspection: FileInspection
 
     @property
     def url(self) -> str:
-        """Return the URL of the page with all its findings."""
+        """The URL of the page that lists the file's findings."""
         return reverse("file_findings", args=[self.stored.pk])
 
     @property
     def summary(self) -> str:
-        """Name the file and its first finding."""
+        """A message that names the file and its first finding."""
         first, *others = self.inspection.concealed
         more = f"（ほか{len(others):,}件）" if others else ""
         if self.inspection.is_unjudged:
@@ -45,7 +45,9 @@ class FlaggedFile:
 
     @property
     def advice(self) -> str:
-        """Name the ways out for a held file."""
+        """A message that tells the user how to resolve a withheld file: replace it or, if possible,
+        record a decision.
+        """
         replacement = "指摘の内容を削除したファイル"
         if self.is_workbook:
             replacement = "ExcelでPDFとして保存したファイル"
@@ -55,7 +57,10 @@ class FlaggedFile:
 
     @property
     def state(self) -> str:
-        """Say how the file goes out now, as the end of a sentence about it."""
+        """A message on how the file is currently handled: copied, used as it is, left online or withheld.
+
+        It has no subject, so that it can follow the file's name.
+        """
         if self.inspection.uses_copy:
             return f"{self.copy_words}を配布・公表に使用します。"
         if self.inspection.is_passed:
@@ -68,7 +73,7 @@ class FlaggedFile:
 
     @property
     def copy_words(self) -> str:
-        """Name the copy by the pages that are pictures in it."""
+        """A description of the file's safe copy that says which pages are images in it."""
         concealed = self.inspection.concealed
         if any(finding.kind == Concealment.UNEXAMINED for finding in concealed):
             return "全ページを画像にした写し"
@@ -79,7 +84,7 @@ class FlaggedFile:
 
 
 def _ranges(numbers: list[int]) -> str:
-    """Write [1, 3, 4, 5] as 「1、3～5」."""
+    """Format sorted numbers as ranges: [1, 3, 4, 5] becomes 「1、3～5」."""
     firsts = [number for number in numbers if number - 1 not in numbers]
     lasts = [number for number in numbers if number + 1 not in numbers]
     runs = zip(firsts, lasts, strict=True)
@@ -87,17 +92,17 @@ def _ranges(numbers: list[int]) -> str:
 
 
 def needs_inspection(stored: StoredFile) -> bool:
-    """Say whether the file must pass the gate before it goes out."""
+    """Return whether the file is of a kind that must be examined for hidden content before it is sent out."""
     return stored.discarded_at is None and stored.type in _EXAMINED_TYPES and purposes.get(stored.purpose).is_gated
 
 
 def known_inspection(stored: StoredFile) -> FileInspection | None:
-    """Return None for a file that has not been examined yet."""
+    """Return the file's stored inspection, even if it is outdated, or None if the file has not been examined."""
     return FileInspection.objects.select_related("copy").filter(digest=stored.digest, purpose=stored.purpose).first()
 
 
 def flagged(files: Iterable[StoredFile | None]) -> list[FlaggedFile]:
-    """Return those of `files` that have findings, cleared or not. It takes one query, and none without files."""
+    """Return the files in which an inspection has found something, whether cleared or not. Takes at most one query."""
     by_content = {(stored.digest, stored.purpose): stored for stored in files if stored and needs_inspection(stored)}
     rows = FileInspection.objects.filter(has_findings=True, digest__in=[digest for digest, _ in by_content])
     inspections = {(row.digest, row.purpose): row for row in rows}
@@ -105,19 +110,22 @@ def flagged(files: Iterable[StoredFile | None]) -> list[FlaggedFile]:
 
 
 def clearance_of(path: str = "") -> Subquery:
-    """Give a file's `handling`, HELD, or None if it has no findings. `path` leads to the file, as "file__" does."""
+    """Return a subquery for annotating a file's `handling`: HELD if it is undecided, None if it has no findings.
+
+    `path` is the lookup prefix that leads to the file, such as "file__".
+    """
     rows = FileInspection.objects.filter(digest=OuterRef(f"{path}digest"), purpose=OuterRef(f"{path}purpose"))
     handling = Coalesce(NullIf("clearance", Value("")), "interim")
     return Subquery(rows.filter(has_findings=True).annotate(handled=handling).values("handled"))
 
 
 def held(files: QuerySet[StoredFile]) -> list[FlaggedFile]:
-    """Return those of `files` whose findings wait for a decision."""
+    """Return the files that have findings but neither a decision nor an interim handling."""
     return flagged(files.alias(clearance=clearance_of()).filter(clearance=HELD).order_by("pk"))
 
 
 def clean_keys(files: QuerySet[StoredFile]) -> set[int]:
-    """Return the keys of those of `files` in which this edition has found nothing."""
+    """Return the primary keys of the files in which the current edition of the hidden-content check found nothing."""
     clean = FileInspection.objects.filter(digest=OuterRef("digest"), purpose=OuterRef("purpose"), has_findings=False)
     clean = clean.filter(edition=EDITION)
     return set(files.filter(Exists(clean)).values_list("pk", flat=True))

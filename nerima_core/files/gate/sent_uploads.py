@@ -1,4 +1,4 @@
-"""Uploads that have gone out, and their lines in the office's review."""
+"""Uploads that have been distributed or published, and their lines in the privacy office's exposure review."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import asdict, dataclass
@@ -15,7 +15,10 @@ from nerima_core.history.write_context import SYSTEM
 
 @dataclass(frozen=True)
 class SentUpload:
-    """An upload went out at `at`, in what `title` and `url` name: byte for byte if `is_whole`, else as pages."""
+    """An upload that was distributed or published at the time `at`, as part of what `title` and `url` name.
+
+    `is_whole` is true if the file was sent byte for byte, and false if only its pages were.
+    """
 
     stored: StoredFile
     title: str
@@ -29,7 +32,10 @@ class SentUpload:
         return Exposure(self.title, self.url, day, self.stored.pk, self.stored.name, findings)
 
     def findings_that_left(self, inspection: FileInspection) -> list[str]:
-        """Leave out those that the gate had dealt with by then."""
+        """Return the descriptions of the inspection's findings whose hidden content was sent out with this upload.
+
+        Findings that had been dealt with by the time of sending are left out.
+        """
         handled = inspection.history.exclude(clearance="", interim="").filter(history_date__lte=self.at)
         then = handled.order_by("history_id").last()
         concealed = inspection.concealed
@@ -42,7 +48,11 @@ class SentUpload:
 
 
 def _has_left(unknown: Concealed, was_copy: bool) -> bool:
-    """A copy lacked all but its fonts and a doubtful layer. Fonts add nothing for a person who let the file pass."""
+    """Return whether the content of a newly discovered finding was sent out, given whether a safe copy was sent.
+
+    A copy could still leak through its fonts or a viewer-dependent layer. Font findings add nothing for a file that a
+    person approved as it is.
+    """
     if unknown.what in (SPELLING_FONT, UNTRIMMED_FONT):
         return was_copy
     return unknown == DOUBTFUL_LAYER or not was_copy
@@ -50,7 +60,7 @@ def _has_left(unknown: Concealed, was_copy: bool) -> bool:
 
 @dataclass(frozen=True)
 class Exposure:
-    """One line of the review is stored in this form."""
+    """One line of an exposure review, as it is stored: a file that was sent out, and the hidden content in it."""
 
     title: str
     url: str
@@ -64,12 +74,15 @@ SOURCES: list[Callable[[], Iterable[SentUpload]]] = []
 
 
 def all_sent() -> list[SentUpload]:
-    """Return what the apps that have registered (`exposures.register`) have distributed or published."""
+    """Return every upload that has been distributed or published, from the sources given to `exposures.register`."""
     return [sent for source in SOURCES for sent in source()]
 
 
 def add_to_review(exposures: Sequence[Exposure]) -> None:
-    """They join a review that is still open, so that the office has one task. Call it in a transaction."""
+    """Add the exposures to the open exposure review, or open one, so that the privacy office has a single task.
+
+    Call it in a transaction.
+    """
     if not exposures:
         return
     reviews = ExposureReview.objects.select_for_update()

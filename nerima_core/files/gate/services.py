@@ -1,4 +1,4 @@
-"""Inspects an upload once, records how it is to go out, and gives the content that may go out."""
+"""Inspects an upload for hidden content, records how it may be used, and returns the content that is safe to send."""
 
 from collections.abc import Collection
 
@@ -23,26 +23,26 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 
 REQUEST_SECONDS = 20
-WORKER_SECONDS = 45 * 60  # the queue takes an entry for lost after an hour
+WORKER_SECONDS = 45 * 60  # the queue treats an entry as lost after an hour
 BACKGROUND_PRIORITY = -10  # mails and prints go first
 
 
 class StillInspecting(DomainError):
-    """The file is too long for a request, and the worker has taken it over."""
+    """Raised when inspecting a file takes too long for a web request, and the worker has taken it over."""
 
     is_passing = True
     template = "「{}」は、非表示の内容がないか検査しています。数分後に、もう一度操作してください。"
 
 
 class FileHeld(DomainError):
-    """The file has findings and no safe copy, or a person holds it back."""
+    """Raised when a file with hidden content may not be sent out: it has no safe copy, or a person has withheld it."""
 
     def __init__(self, flagged: FlaggedFile) -> None:
         super().__init__(f"{flagged.summary}{flagged.advice}")
 
 
 def register_copies() -> None:
-    """Register the purpose of the copies, while the application starts."""
+    """Register the file purpose for the safe copies of uploads. Called at start-up."""
     label = "配布・公表用の写し"
     types = frozenset({FileType.PDF})
     reach = purposes.Reach.GENERATED
@@ -58,9 +58,10 @@ def _may_read_copy(user: User, copy: StoredFile) -> bool:
 
 
 def inspect_file(stored: StoredFile, *, seconds: int = REQUEST_SECONDS) -> FileInspection:
-    """Examine the file unless that has been done. Best called outside a transaction, because it takes a while.
+    """Return the file's inspection for hidden content, examining the file first if it has no up-to-date one.
 
-    Raises StillInspecting where `seconds` do not suffice, unless they are WORKER_SECONDS.
+    Raises StillInspecting if `seconds` do not suffice, unless they are WORKER_SECONDS. Call it outside a transaction if
+    possible, because it is slow.
     """
     inspection = current_inspection(stored)
     if inspection:
@@ -82,7 +83,7 @@ def inspect_file(stored: StoredFile, *, seconds: int = REQUEST_SECONDS) -> FileI
 
 @task(priority=BACKGROUND_PRIORITY)
 def inspect_later(file_pk: int) -> None:
-    """Inspect a file in the worker."""
+    """Inspect a file for hidden content, as a background task."""
     stored = StoredFile.objects.get(pk=file_pk)
     if needs_inspection(stored):
         with stoppable():
@@ -97,7 +98,7 @@ def _is_queued(stored: StoredFile) -> bool:
 def _examine(stored: StoredFile, seconds: int) -> Result:
     from nerima_core.files.gate.examination import examine  # it loads the PDF and Excel libraries
 
-    # An issued report that is laid before the council is stored again as that meeting's paper.
+    # A PDF that this application generated needs no examination, even if it is stored again as a meeting paper.
     if StoredFile.objects.filter(digest=stored.digest, purpose__in=purposes.generated()).exists():
         return Result([])
     return examine(stored.name, files.content_of(stored), FileType(stored.type), seconds)
@@ -105,7 +106,10 @@ def _examine(stored: StoredFile, seconds: int) -> Result:
 
 @transaction.atomic
 def clear_file(inspection: FileInspection, *, clearance: str, actor: Actor, reason: str = "") -> FileInspection:
-    """Record how a file with findings goes out; an empty `clearance` holds it back again. Raises ValidationError."""
+    """Record a person's decision on how a file with findings is sent out. An empty `clearance` withholds it again.
+
+    Raises ValidationError if the findings do not allow that clearance, or if AS_IS has no reason.
+    """
     rules.require_action(actor, "clear_file")
     inspection = FileInspection.objects.select_for_update().get(pk=inspection.pk)
     if clearance and clearance not in inspection.possible_clearances:
@@ -126,9 +130,10 @@ def require_cleared(stored: StoredFile) -> None:
 
 
 def outgoing_content(stored: StoredFile, known_clean: Collection[int] = ()) -> bytes:
-    """Return what may leave the office: the upload if it is clean or was let pass, else its copy.
+    """Return the content that may leave the office: the upload if it is clean or approved as it is, else its safe copy.
 
-    `known_clean` from `clean_keys` spares a query a file. Raises FileHeld where there is no copy, and StillInspecting.
+    `known_clean`, from `clean_keys`, saves one query per file. Raises FileHeld if there is no copy, and
+    StillInspecting.
     """
     if stored.pk in known_clean:
         return files.content_of(stored)
@@ -136,7 +141,10 @@ def outgoing_content(stored: StoredFile, known_clean: Collection[int] = ()) -> b
 
 
 def outgoing_file(stored: StoredFile) -> StoredFile:
-    """Return the file that holds `outgoing_content`, and raise as that does."""
+    """Return the file that may leave the office: the upload if it is clean or approved as it is, else its safe copy.
+
+    Raises FileHeld if there is no copy, and StillInspecting.
+    """
     inspection = inspect_file(stored)
     if inspection.is_passed:
         return stored

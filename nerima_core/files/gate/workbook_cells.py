@@ -1,4 +1,7 @@
-"""Whether each value of a sheet can be seen. The work follows the stored cells, never the size of a range."""
+"""Checks whether each cell value of a worksheet is visible.
+
+The running time depends on the stored cells, never on the size of a range.
+"""
 
 import re
 from bisect import bisect_left, bisect_right
@@ -28,7 +31,7 @@ Position = tuple[int, int]  # row and column, from 1
 
 @dataclass(frozen=True)
 class CellText:
-    """`fonts` has the font of each run, and None for the cell's own."""
+    """The text of a cell with its fonts. `fonts` has the font of each run, and None for the cell's own font."""
 
     text: str
     fonts: tuple[Paint | None, ...] = (None,)
@@ -36,7 +39,7 @@ class CellText:
 
 
 def read_text(element: Element, styles: Styles) -> CellText:
-    """Read a shared or an inline string."""
+    """Parse a workbook's shared or inline string element into a CellText."""
     text = ""
     fonts = []
     for run in (element, *element.iterfind("{*}r")):
@@ -50,12 +53,19 @@ def read_text(element: Element, styles: Styles) -> CellText:
 
 
 def _fits_reading(base: str, text: str) -> bool:
-    """Furigana keep what was typed, so over no kanji they tell what was replaced. An edit may also shift them."""
+    """Return whether furigana over `base`, a part of the cell's `text`, plausibly belong to a kanji.
+
+    Furigana keep what was entered, so without a kanji they reveal replaced text. An edit may also shift them onto the
+    characters beside a kanji.
+    """
     return bool(_KANJI.search(text if _BESIDE_KANJI.fullmatch(base) else base))
 
 
 class SheetCells:
-    """Takes a sheet's elements in the order of the file, and then `finish`."""
+    """Finds the hidden cell values of one worksheet.
+
+    Pass its XML elements to `note` in file order, then call `finish`.
+    """
 
     def __init__(self, place: str, styles: Styles, strings: list[CellText], findings: WorkbookFindings) -> None:
         self.shown: set[str] = set()
@@ -66,7 +76,7 @@ class SheetCells:
         self._findings = findings
         self._values: dict[Position, str] = {}
         self._black: set[Position] = set()
-        self._running_on: dict[Position, Position] = {}  # a text, and the black cell that it may reach
+        self._running_on: dict[Position, Position] = {}  # a text cell → the black cell that it may overflow into
         self._cramped: set[Position] = set()
         self._merges: list[str] = []
         self._black_ranges: list[str] = []
@@ -77,7 +87,7 @@ class SheetCells:
         self._row = 0
 
     def note(self, element: Element) -> None:
-        """Take a row, or a child of the sheet's root."""
+        """Process one XML element of the worksheet: a row, or a child of the root."""
         match local_name(element):
             case "sheetViews":
                 self._views.note(element)
@@ -98,7 +108,11 @@ class SheetCells:
                     self._black_ranges += element.attrib["sqref"].split()
 
     def finish(self) -> None:
-        """Judge the ranges, which the file lists after the cells."""
+        """Add the findings that need the whole sheet, such as those for merged ranges, conditional formats and frozen
+        panes.
+
+        The file lists the ranges after the cells.
+        """
         filled = sorted(self._values)
         self._cramped |= set(filter(self._is_squeezed, filled))
         for reference in self._merges:
@@ -129,7 +143,10 @@ class SheetCells:
                 self._add_unjudged("ウィンドウ枠の固定で表示できないセル", (row, column))
 
     def _is_squeezed(self, position: Position) -> bool:
-        """A column that is dragged nearly shut is not stored as hidden."""
+        """Return whether the cell's text is cut off by a very narrow column and a filled cell to its right.
+
+        A column that is dragged nearly shut is not stored as hidden.
+        """
         row, column = position
         is_narrow = _NARROWEST_COLUMN <= self._widths[column] < _ONE_LETTER
         return is_narrow and len(self._values[position]) > 1 and (row, column + 1) in self._values
@@ -172,7 +189,7 @@ class SheetCells:
             self.used_strings.add(int(stored))
             return self._strings[int(stored)]
         if not stored and cell.get("t") != "str" and cell.find("{*}f") is not None:
-            return CellText("=")  # the reader will compute a value
+            return CellText("=")  # the spreadsheet program will compute a value
         return CellText(stored or "")
 
     def _note_value(self, position: Position, value: CellText, is_row_hidden: bool) -> None:

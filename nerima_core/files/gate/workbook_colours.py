@@ -18,29 +18,29 @@ _LIGHTEST_DARK = 48  # the mean of the channels
 
 
 def is_black(colour: Colour | None) -> bool:
-    """Count the darkest greys too."""
+    """Return whether the colour is black or a very dark shade."""
     return colour is not None and round(max(colour)) <= _LIGHTEST_BLACK
 
 
 def look_alike(first: Colour, second: Colour) -> bool:
-    """Say whether text in one colour vanishes on the other."""
+    """Return whether two colours are so alike that text in one is unreadable on the other."""
     if all(is_black(colour) or fmean(colour) < _LIGHTEST_DARK for colour in (first, second)):
         return True
     return all(abs(left - right) < _LEAST_CONTRAST for left, right in zip(first, second, strict=True))
 
 
 def from_hex(code: str) -> Colour:
-    """Read RRGGBB, with or without the opacity before it."""
+    """Parse a hexadecimal colour, RRGGBB or AARRGGBB, ignoring the opacity."""
     return tuple(bytes.fromhex(code[-6:]))
 
 
 def mixed(first: Colour, second: Colour, share: float) -> Colour:
-    """Take `share` of the first colour, and the rest of the second."""
+    """Return a blend of two colours, with the fraction `share` of the first."""
     return tuple(left * share + right * (1 - share) for left, right in zip(first, second, strict=True))
 
 
 def average(colours: Sequence[Colour]) -> Colour:
-    """Return white for no colour."""
+    """Return the mean of the colours, or white if there are none."""
     return tuple(map(fmean, zip(*colours, strict=True))) or WHITE
 
 
@@ -60,7 +60,9 @@ class Palette:
             self._scheme[local_name(slot)] = self.drawn(slot)
 
     def colour(self, element: Element | None, automatic: Colour) -> Colour:
-        """Resolve a cell's `color`, `fgColor` or `bgColor` element."""
+        """Return the RGB colour of a cell's `color`, `fgColor` or `bgColor` element, or `automatic` if it specifies
+        none.
+        """
         if element is None:
             return automatic
         colour = automatic
@@ -76,7 +78,10 @@ class Palette:
         return mixed(WHITE if tint > 0 else BLACK, colour, abs(tint))
 
     def drawn(self, holder: Element | None, placeholder: Colour = WHITE) -> Colour:
-        """Resolve the DrawingML colour inside `holder`. A theme's style takes `placeholder` from the shape."""
+        """Return the RGB value of the DrawingML colour inside `holder`, or white if there is none.
+
+        `placeholder` is the shape's colour, which a theme's style may refer to.
+        """
         if holder is None or not len(holder):
             return WHITE
         colour = self._base(holder[0], placeholder)

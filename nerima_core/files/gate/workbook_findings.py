@@ -10,20 +10,25 @@ _NAMED_AT_MOST = 10
 
 
 class WorkbookFindings:
-    """Keeps the order in which they were found."""
+    """Collects a workbook's findings of hidden content in the order found, each with the cells that it concerns."""
 
     def __init__(self) -> None:
         self._cells: dict[Concealed, list[str]] = {}
 
     def add(self, what: str, place: str = WHOLE_FILE, cell: str = "", *, is_covered: bool = False) -> None:
-        """Nobody may let pass what `is_covered`."""
+        """Record a finding of hidden content.
+
+        `is_covered` marks blacked-out content, which nobody may approve as it is.
+        """
         kind = Concealment.BESIDE_PAGES if place == WHOLE_FILE else Concealment.IN_PAGE
         if is_covered:
             kind = Concealment.COVERED
         self._note(Concealed(kind, what, place), cell)
 
     def add_unjudged(self, subject: str, place: str = WHOLE_FILE, cell: str = "") -> None:
-        """Name what is not understood, without claiming that it hides anything."""
+        """Record that the workbook contains `subject`, which cannot be judged, without claiming that it
+        hides anything.
+        """
         self._note(Concealed(Concealment.UNJUDGED, f"{subject}があり、判定できません", place), cell)
 
     def _note(self, finding: Concealed, cell: str) -> None:
@@ -33,14 +38,17 @@ class WorkbookFindings:
 
     @contextmanager
     def despite_damage(self) -> Iterator[None]:
-        """Go on after an unreadable part. It may be let pass, and must not take a black box with it."""
+        """Return a context manager that records a parsing error as a finding and lets the examination continue.
+
+        A person may approve an unreadable part, so it must not stop a black box elsewhere from being found.
+        """
         try:
             yield
         except TableError, SyntaxError, ValueError, LookupError, TypeError, AttributeError, ArithmeticError:
             self._cells[UNREAD_WORKBOOK] = []
 
     def listed(self) -> list[Concealed]:
-        """Put first what can never pass."""
+        """Return the findings, each naming its cells, with those of blacked-out content first."""
         found = [Concealed(key.kind, key.what + _named(cells), key.place) for key, cells in self._cells.items()]
         return sorted(found, key=lambda finding: finding.kind != Concealment.COVERED)
 

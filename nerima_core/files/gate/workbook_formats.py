@@ -1,4 +1,4 @@
-"""The number formats that are known to show their value."""
+"""Decides whether an Excel number format shows its cell's value or may hide it."""
 
 import re
 from dataclasses import dataclass
@@ -25,7 +25,7 @@ _INKS: dict[str, Colour] = {"[black]": BLACK, "[red]": (255, 0, 0), "[赤]": (25
 
 
 class ValueKind(IntEnum):
-    """A format's sections stand in this order."""
+    """The kinds of cell value, in the order of the sections of an Excel number format."""
 
     POSITIVE = 0
     NEGATIVE = 1
@@ -35,7 +35,10 @@ class ValueKind(IntEnum):
 
 @dataclass(frozen=True)
 class Rendering:
-    """A format shows `words` beside the value, and `ink` overrides the font's colour."""
+    """How a number format displays a value.
+
+    `words` is the literal text that it adds, and `ink`, unless None, overrides the font's colour.
+    """
 
     is_plain: bool
     is_blank: bool
@@ -45,10 +48,10 @@ class Rendering:
 
 @lru_cache(maxsize=1024)
 def rendering(code: str, kind: ValueKind) -> Rendering:
-    """Say what the format makes of a value of this kind."""
+    """Return how the Excel number format `code` displays a value of this kind."""
     sections = _sections_for(code, kind)
     pieces = [piece for section in sections for piece in section]
-    # A nought is left out, or shown as a dash, only to keep the sheet clean.
+    # Formats omit a zero, or show it as a dash, only for tidiness.
     shows_value = kind is ValueKind.ZERO or all(any(map(_VALUE.fullmatch, section)) for section in sections)
     return Rendering(
         is_plain=shows_value and all(map(_is_known, pieces)),
@@ -59,7 +62,7 @@ def rendering(code: str, kind: ValueKind) -> Rendering:
 
 
 def hides_date(code: str, stored: str) -> bool:
-    """Say whether the format shows the `stored` number as a date or time, and leaves out its month or its day."""
+    """Return whether the format shows the `stored` number as a date or time, and leaves out its month or its day."""
     is_duration = _DURATION.fullmatch(stored) is not None
     return _hides_date(code, is_duration)
 
@@ -67,7 +70,7 @@ def hides_date(code: str, stored: str) -> bool:
 @lru_cache(maxsize=1024)
 def _hides_date(code: str, is_duration: bool) -> bool:
     for section in _sections_for(code, ValueKind.POSITIVE):
-        # A digit shows the number itself, and a duration in brackets all its days.
+        # A digit placeholder shows the number itself, and an elapsed time in brackets includes all its days.
         if any(_VALUE.fullmatch(piece) and not _DATE_CODE.fullmatch(piece) for piece in section if piece not in "0@"):
             continue
         letters = "".join(piece if _DATE_CODE.fullmatch(piece) else " " for piece in section)
@@ -83,7 +86,7 @@ def _hides_date(code: str, is_duration: bool) -> bool:
 
 
 def words_in(code: str) -> str:
-    """Return the literal text of a format."""
+    """Return the literal text in an Excel number format, with blanks in place of its codes."""
     words = []
     for piece in _PIECE.findall(code.lower()):
         is_literal = piece.startswith(('"', "\\")) or (len(piece) == 1 and not piece.isascii())
@@ -104,7 +107,7 @@ def _sections_for(code: str, kind: ValueKind) -> list[list[str]]:
         return sections[-1:]
     if kind >= len(sections):
         return sections[:1]
-    if kind is ValueKind.TEXT:  # without "@", nothing stands for the text
+    if kind is ValueKind.TEXT:  # without "@", the section has no placeholder for the text
         return [[piece for piece in sections[kind] if piece == "general" or not _VALUE.fullmatch(piece)]]
     return [sections[kind]]
 

@@ -1,4 +1,4 @@
-"""Holds a workbook's XML against the vocabulary, and the words beside its cells against what the cells show."""
+"""Checks a workbook's XML for elements that are not known to be harmless, and for words that no cell shows."""
 
 import re
 from collections import defaultdict
@@ -20,7 +20,10 @@ _CELL_TEXT = {("c", "v"), ("si", "t"), ("is", "t"), ("r", "t"), ("rPh", "t")}
 
 
 class Markup:
-    """The caller adds the cells' texts to `shown`, and ends with `check_words`."""
+    """Checks a workbook's XML for unknown elements, and collects the words stored outside its cells.
+
+    The caller adds the cells' texts to `shown`, and finally calls `check_words`.
+    """
 
     def __init__(self, findings: WorkbookFindings) -> None:
         self.shown: set[str] = set()
@@ -28,7 +31,10 @@ class Markup:
         self._stored: dict[tuple[str, str], set[str]] = defaultdict(set)
 
     def check(self, element: Element, kind: str, place: str, subject: str = "") -> None:
-        """Walk an element of a part of this `kind`. `subject` is what users call the element around it."""
+        """Report unknown XML elements in `element` and below it, and collect the texts of the known ones.
+
+        `kind` is the type of the workbook part, and `subject` is what users call the enclosing element.
+        """
         name = local_name(element)
         subject = subject or vocabulary.ELEMENT_NAMES.get(name, "")
         if name not in vocabulary.ELEMENTS[kind]:
@@ -43,7 +49,7 @@ class Markup:
                 self.check(child, kind, place, subject)
 
     def check_words(self) -> None:
-        """Report the stored words that no cell shows."""
+        """Add findings for the words that the workbook's XML stores but no cell shows."""
         shown = "\n".join(self.shown.union(map(unquote, self.shown))).lower()  # a cell may show a link's address
         known = vocabulary.COMMON_WORDS.union(_WORD.findall(shown))
         for (place, subject), texts in self._stored.items():
@@ -53,7 +59,7 @@ class Markup:
 
 
 def _texts(element: Element, name: str) -> Iterator[str]:
-    """Yield what a person may have written. Other ASCII is the programs' own language."""
+    """Yield the element's texts and attribute values that a person may have written. Other ASCII is program syntax."""
     for key, value in element.items():
         if key == "formatCode":
             yield words_in(value)

@@ -17,9 +17,9 @@ _NAME_ATTRIBUTES = {
     "userInfo": "name",
     "rcmt": "author",
 }
-# Excel or a user calls these after a person. They are numbered, not removed, because revision logs refer to views.
+# These may be named after a person. They are numbered, not removed, because revision logs refer to views.
 _NUMBERED = {"customWorkbookView": "ビュー", "namedSheetView": "ビュー", "protectedRange": "範囲"}
-# Accounts and folders.
+# Attributes that contain accounts and folder paths.
 _DROPPED_ATTRIBUTES = {"protectedRange": ["securityDescriptor"], "connection": ["sourceFile", "odcFile"]}
 _EMPTIED_ATTRIBUTES = {"dbPr": "connection", "textPr": "sourceFile"}
 _DROPPED_ELEMENTS = [
@@ -76,7 +76,10 @@ def _people_of(source: ZipFile) -> list[str]:
 
 
 def _without_driver_data(settings: bytes) -> bytes:
-    """Keep a printer's standard settings. Its name and its driver's own data often contain the user's account."""
+    """Return a workbook's printer settings without the printer's name and its driver's private data.
+
+    Both often contain the user's account name.
+    """
     size = int.from_bytes(settings[_DEVMODE_SIZE_END - 2 : _DEVMODE_SIZE_END], "little")
     versions_and_size = settings[_PRINTER_NAME_END:_DEVMODE_SIZE_END]
     if not _DEVMODE_SIZE_END < size <= min(len(settings), 220):  # no DEVMODE is longer

@@ -1,4 +1,7 @@
-"""Black shapes and thick black lines. Where they lie depends on the reader's fonts, so any place counts."""
+"""Detects black shapes and thick black lines in a workbook's drawings.
+
+Their position depends on the viewer's fonts, so they count wherever they are.
+"""
 
 import re
 from xml.etree.ElementTree import Element
@@ -14,7 +17,7 @@ _OFF = ("f", "false")
 
 
 def has_black(element: Element, palette: Palette, group_fill: Element | None = None) -> bool:
-    """Search a drawing, or a part of one, down through its groups."""
+    """Return whether a drawing element, or anything grouped in it, is a black shape or has a thick black line."""
     name = local_name(element)
     if element.tag.startswith(_VML) and name in _VML_SHAPES:
         return _is_black_vml(element)

@@ -1,4 +1,4 @@
-"""How a workbook's styles paint a cell."""
+"""Reads the fonts, fills and number formats that a workbook's styles give its cells."""
 
 from dataclasses import dataclass
 from xml.etree.ElementTree import Element
@@ -16,7 +16,7 @@ _PATTERNS = _PLAIN_PATTERNS | {"darkGray": 0.75, "darkTrellis": 0.75}
 
 @dataclass(frozen=True)
 class Paint:
-    """A font or a fill. Where it is plain, its colour alone decides whether the text can be read."""
+    """The colour of a font or a fill. If `is_plain`, the colour alone decides whether the text is readable."""
 
     colour: Colour
     is_plain: bool = True
@@ -24,7 +24,10 @@ class Paint:
 
 @dataclass(frozen=True)
 class CellStyle:
-    """With `confines_text`, a long text does not run on into the next cell."""
+    """A cell's font, background and number format.
+
+    With `confines_text`, long text does not overflow into the next cell.
+    """
 
     font: Paint = Paint(BLACK)
     ground: Paint = Paint(WHITE)
@@ -33,7 +36,11 @@ class CellStyle:
 
 
 class Styles:
-    """`cells` goes by a cell's style number; `black_conditions` numbers the conditional formats that black out."""
+    """The parsed styles of a workbook.
+
+    `cells` is indexed by a cell's style number. `black_conditions` has the ids of the conditional formats that black
+    out a cell.
+    """
 
     def __init__(self, styles: Element, palette: Palette) -> None:
         self._palette = palette
@@ -54,7 +61,7 @@ class Styles:
         self.black_conditions = {str(number) for number, style in conditions if self._blacks_out(style)}
 
     def font(self, font: Element) -> Paint:
-        """Read a cell's `font` or a run's `rPr`."""
+        """Return the colour and legibility of a cell's `font` element or a text run's `rPr` element."""
         is_tiny = any(float(size.attrib["val"]) < _SMALLEST_FONT for size in font.iterfind("{*}sz"))
         is_pictures = any(child.get("val", "").lower().startswith(_PICTURE_FONTS) for child in font)
         return Paint(self._palette.colour(font.find("{*}color"), BLACK), not (is_tiny or is_pictures))

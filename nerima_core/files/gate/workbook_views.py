@@ -15,7 +15,7 @@ Frozen = tuple[range, float]  # the rows or columns of a frozen pane, and the zo
 
 
 def hides_controls(workbook: Element) -> bool:
-    """Say whether the window, a scroll bar, or the tabs that lead to other sheets are hidden."""
+    """Return whether the workbook hides its window, a scroll bar, or the tabs that lead to its other sheets."""
     has_other_sheets = len(workbook.findall("{*}sheets/*")) > 1
     for view in workbook.iterfind("{*}bookViews/*"):
         has_no_tabs = view.get("showSheetTabs") in _OFF or view.get("tabRatio") == "0"
@@ -26,14 +26,17 @@ def hides_controls(workbook: Element) -> bool:
 
 
 class SheetViews:
-    """Nobody can scroll to what lies before a frozen pane, nor past a pane that fills the window."""
+    """Finds the rows and columns that a worksheet's frozen panes make unreachable.
+
+    Nobody can scroll to what lies before a frozen pane, or past a pane that fills the window.
+    """
 
     def __init__(self) -> None:
         self._rows: list[Frozen] = []
         self._columns: list[Frozen] = []
 
     def note(self, views: Element) -> None:
-        """Take a sheet's `sheetViews`."""
+        """Record the frozen panes of a worksheet's `sheetViews` element."""
         for view in views:
             top, left = coordinate_to_tuple(view.get("topLeftCell", "A1"))
             zoom = (int(view.get("zoomScale", 0)) or 100) / 100

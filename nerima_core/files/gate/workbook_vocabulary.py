@@ -1,4 +1,4 @@
-"""What is known to be plain in a workbook. Whatever is not listed here cannot be judged."""
+"""The parts, XML elements and words that are known to be harmless in a workbook. Anything else cannot be judged."""
 
 import re
 
@@ -9,9 +9,9 @@ def _names(text: str) -> frozenset[str]:
 
 _FONT = "b i u strike outline shadow condense extend sz color family charset scheme vertAlign"
 _TEXT = f"t r rPr rFont rPh phoneticPr {_FONT}"
-_FILTER = "autoFilter filterColumn sortState sortCondition"  # the buttons, without remembered values
+_FILTER = "autoFilter filterColumn sortState sortCondition"  # the filter buttons, without saved filter values
 
-# The plain parts, by the type of the relationship that leads to them, each with its plain elements.
+# The harmless parts, by the type of the relationship that leads to them, each with its harmless elements.
 ELEMENTS = {
     "contentTypes": _names("Types Default Override"),
     "relationships": _names("Relationships Relationship"),
@@ -54,7 +54,7 @@ ELEMENTS = {
     "custom-properties": _names("Properties property lpwstr i4 bool filetime"),
 }
 ELEMENTS["extendedProperties"] = ELEMENTS["extended-properties"]  # in Strict Open XML
-# These hold only the settings of the program and its printer.
+# These parts contain only the settings of the program and its printer.
 SETTINGS = ("theme", "printerSettings")
 PLAIN_TABLE_STYLE = re.compile(r"(TableStyle(Light|Medium)\d+)?")
 
@@ -68,7 +68,7 @@ TYPED = _names(
     """title subject keywords description category prompt promptTitle error errorTitle tooltip comment customList
     totalsRowLabel"""
 )
-# These name nobody, so they pass where no cell shows them.
+# These words identify nobody, so they are allowed even if no cell shows them.
 COMMON_WORDS = _names(
     """年 年度 月 日 時 分 秒 曜日 時間 午前 午後 上午 下午 明治 大正 昭和 平成 令和 元年 令和元年 現在 円 千円 万円
     百万円 人 名 件 個 回 歳 枚 部 世帯 第 号 様式 様式第 号様式 別紙 別添 資料 頁 ページ page テーブル 列 集計 合計
@@ -76,7 +76,7 @@ COMMON_WORDS = _names(
     mailto"""
 )
 
-# The rest of this module only words the findings.
+# The rest of this module only provides the text of the findings.
 ELEMENT_NAMES = {
     "filterColumn": "フィルターの条件",
     "conditionalFormatting": "条件付き書式",

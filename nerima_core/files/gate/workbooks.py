@@ -1,4 +1,4 @@
-"""Examines an Excel workbook. It has no finding only if every part of it is known to be plain."""
+"""Examines an Excel workbook for hidden content. It has no findings only if every part is known to be harmless."""
 
 import posixpath
 from collections.abc import Iterator
@@ -25,7 +25,10 @@ _UNKNOWN_PART = "検査に対応していないデータ"
 
 
 def find(name: str, content: bytes) -> list[Concealed]:
-    """Raises TableError, SyntaxError, LookupError or ValueError for a file that is no workbook."""
+    """Return the findings of hidden content in an Excel workbook.
+
+    Raises TableError, SyntaxError, LookupError or ValueError for a file that is not a workbook.
+    """
     with archives.opened(content, WORKBOOK, archives.NO_WORKBOOK, Budget()) as package:
         return _Examination(package).findings()
 
@@ -59,7 +62,7 @@ class _Examination:
         return self._findings.listed()
 
     def _follow(self, part: str) -> None:
-        """Note the kind of each part that `part` leads to, and the sheet to which it belongs."""
+        """Record the kind and the sheet of each package part that `part` links to, recursively."""
         folder, name = posixpath.split(part)
         relationships = ("relationships", posixpath.join(folder, "_rels", f"{name}.rels"))
         for kind, target in (relationships, *self._package.related(part).values()):
@@ -114,7 +117,7 @@ class _Examination:
 
         if not part.endswith(".vml"):
             return list(self._package.tree(part))
-        # Excel writes VML with HTML's open <br>.
+        # Excel writes VML with unclosed <br> tags, as in HTML.
         markup = self._package.text(part).replace("<br>", "<br/>")
         parser = etree.XMLParser(encoding="utf-8", resolve_entities=False, remove_comments=True, remove_pis=True)
         return list(etree.fromstring(markup.encode(), parser))
@@ -154,7 +157,10 @@ class _Examination:
         cells.finish()
 
     def _pieces(self, part: str) -> Iterator[Element]:
-        """Yield each row and each child of the root, and free it. `Package.elements` would drop the unknown ones."""
+        """Stream an XML part, yielding each row and each child of the root and then freeing it.
+
+        `Package.elements` is not used, because it would drop unknown elements.
+        """
         from lxml import etree
 
         parser = etree.XMLPullParser(encoding="utf-8", resolve_entities=False, remove_comments=True, remove_pis=True)
@@ -170,7 +176,7 @@ class _Examination:
 
 
 def _corner(anchor: Element) -> str:
-    """Name the cell at a shape's upper left, where the file has one."""
+    """Return the address of the cell at a shape's upper left corner, or "" if the file gives none."""
     column = anchor.findtext(".//{*}from/{*}col", "")
     row = anchor.findtext(".//{*}from/{*}row", "")
     if not (column.isdecimal() and row.isdecimal()):

@@ -1,4 +1,4 @@
-"""Draws variants of a page with poppler. Nothing is written to disk."""
+"""Renders variants of a PDF page with Poppler. Nothing is written to disk."""
 
 import subprocess
 from collections.abc import Mapping, Sequence
@@ -16,8 +16,8 @@ from nerima_core.files.redaction.interpreter import Painting
 from nerima_core.files.redaction.marks import Content, Segment
 from nerima_core.files.redaction.rasters import Place
 
-MARGIN = 15.0  # points, 5 mm: so much around the sheet is drawn too
-_LONGEST = 2400  # dots of the longer side at 100 dpi, however large the sheet is
+MARGIN = 15.0  # points (5 mm) around the page that are rendered too
+_LONGEST = 2400  # the most pixels on the longer side at 100 dpi, however large the page is
 _FAR = 100_000
 
 
@@ -38,18 +38,24 @@ def drop_font_bitmaps(pdf: pikepdf.Pdf) -> None:
 
 @dataclass(frozen=True)
 class Variant:
-    """The page with some segments replaced; a bare one shows the replacements alone, unclipped and opaque."""
+    """A way to render a PDF page with some of its content segments replaced.
+
+    If `is_bare`, only the replacements are painted, unclipped and opaque.
+    """
 
     replaced: Mapping[Any, bytes] = field(default_factory=dict)
     is_bare: bool = False
 
     def operators(self, segment: Segment) -> bytes:
-        """What stands for the segment."""
+        """Return the PDF operators to render for `segment` in this variant: its replacement, or else its own."""
         return self.replaced.get(segment, segment.bare if self.is_bare else segment.drawn)
 
 
 class Canvas:
-    """The visible part of a sheet and a margin around it; `dots` is the resolution per point."""
+    """The rendering area of a PDF page: its visible part plus a margin.
+
+    `dots` is the resolution in pixels per point.
+    """
 
     def __init__(self, painting: Painting, sheet: Box, dpi: int = 100) -> None:
         self.painting, self.sheet, self.box = painting, sheet, sheet.grown(MARGIN)
@@ -57,19 +63,19 @@ class Canvas:
         self.dots = dpi * min(1 / 72, _LONGEST / 100 / self.box.longest)
 
     def place(self, box: Box) -> Place:
-        """The dots of a box, as far as it lies on the canvas; at least one."""
+        """Convert a box in points to a pixel rectangle, clipped to the canvas and at least one pixel in size."""
         own, dots = self.box, self.dots
         left, top = round((max(box.x0, own.x0) - own.x0) * dots), round((own.y1 - min(box.y1, own.y1)) * dots)
         right, bottom = round((min(box.x1, own.x1) - own.x0) * dots), round((own.y1 - max(box.y0, own.y0)) * dots)
         return left, top, max(right, left + 1), max(bottom, top + 1)
 
     def box_at(self, place: Place) -> Box:
-        """The box that these dots show."""
+        """Convert a pixel rectangle on the canvas to a box in points."""
         left, top, right, bottom = (side / self.dots for side in place)
         return Box(self.box.x0 + left, self.box.y1 - bottom, self.box.x0 + right, self.box.y1 - top)
 
     def draw(self, variants: Sequence[Variant], *, smooth: bool = False) -> list[Image.Image]:
-        """One grey drawing of each, from one process. Raises CalledProcessError."""
+        """Render each variant of the page as a greyscale image, in one pdftoppm run. Raises CalledProcessError."""
         content = BytesIO()
         with pikepdf.new() as together:
             for variant in variants:

@@ -1,4 +1,4 @@
-"""Undrawn content streams that say only what a page says, as an editor leaves them when it adds page numbers."""
+"""Recognizes unused PDF content streams that only duplicate a page, as editors leave them when adding page numbers."""
 
 import warnings
 from collections import Counter
@@ -10,7 +10,7 @@ import pikepdf
 from nerima_core.files.redaction import objects
 from nerima_core.printing.uploads.text_gaps import TEXT_OPERATORS
 
-# Any other operator may hold a picture, or is no operator at all.
+# Any other operator may contain an image, or may not be an operator at all.
 _KNOWN = TEXT_OPERATORS | {
     "q", "Q", "cm", "w", "J", "j", "M", "d", "ri", "i", "gs", "m", "l", "c", "v", "y", "h", "re", "S", "s", "f", "F",
     "f*", "B", "B*", "b", "b*", "n", "W", "W*", "BT", "ET", "Tc", "Tw", "Tz", "TL", "Tf", "Tr", "Ts", "Td", "TD", "Tm",
@@ -21,7 +21,10 @@ _SPOKEN = (b"/ActualText", b"/Alt", b"/E ", b"/E(", b"/E<")
 
 @dataclass(frozen=True)
 class _Summary:
-    """A left-over stream has lost its fonts, so its text is compared as the `codes` of its glyphs."""
+    """The glyph codes and operator counts of a PDF content stream.
+
+    Text is compared as glyph `codes`, because a leftover stream has lost its fonts.
+    """
 
     codes: bytes
     operators: Counter[str]
@@ -35,12 +38,15 @@ class _Summary:
         return self.operators["l"] + 4 * self.operators["re"]
 
     def holds(self, other: _Summary) -> bool:
-        """Further curves or lines could be outlined letters."""
+        """Return whether this stream contains all the text of `other`, and at least as many curves and lines.
+
+        Additional curves or lines could be outlined letters.
+        """
         return other.codes in self.codes and other.curves <= self.curves and other.lines <= self.lines
 
 
 def duplicates(pdf: pikepdf.Pdf, undrawn: Iterable[pikepdf.Stream], drawn: set[objects.Number]) -> set[objects.Number]:
-    """Return the numbers of those streams whose whole text stands on one page, in the same order."""
+    """Return the object numbers of the `undrawn` streams whose whole text appears on one page, in the same order."""
     texts = {stream.objgen: summary for stream in undrawn if (summary := _plain_text(stream))}
     if not texts or _has_undrawn_font(pdf, drawn):
         return set()
@@ -49,7 +55,10 @@ def duplicates(pdf: pikepdf.Pdf, undrawn: Iterable[pikepdf.Stream], drawn: set[o
 
 
 def _has_undrawn_font(pdf: pikepdf.Pdf, drawn: set[objects.Number]) -> bool:
-    """In another font the same codes are other letters."""
+    """Return whether the PDF contains font data that no page uses.
+
+    In such a font, the same codes may be other letters.
+    """
     keys = ("/ToUnicode", "/FontFile", "/FontFile2", "/FontFile3")
     parts = (item.get(key) for item in objects.dictionaries(pdf) for key in keys)
     return any(isinstance(part, pikepdf.Stream) and part.objgen not in drawn for part in parts)
@@ -60,7 +69,7 @@ def _plain_text(stream: pikepdf.Stream) -> _Summary | None:
         data = stream.read_bytes()
         if stream.get("/Subtype") == "/Image" or b"BT" not in data or any(key in data for key in _SPOKEN):
             return None
-        with warnings.catch_warnings(action="error"):  # of data after the last operator
+        with warnings.catch_warnings(action="error"):  # pikepdf only warns about data after the last operator
             summary = _summary(stream)
     except pikepdf.PdfError, TypeError, ValueError, UserWarning:
         return None

@@ -1,4 +1,4 @@
-"""What is too faint to be read on a page stays in its picture, where more contrast would make it legible."""
+"""Erases content that is too faint to read from a page's image, where raising the contrast would make it legible."""
 
 from collections.abc import Iterable
 
@@ -7,14 +7,17 @@ from PIL import Image, ImageChops, ImageStat
 from nerima_core.files.redaction.findings import Box
 from nerima_core.files.redaction.rasters import at_least, below
 
-Trace = tuple[Box, Image.Image]  # a place, and a mask that is stretched over it
+Trace = tuple[Box, Image.Image]  # a box on the page, and a mask that is stretched over it
 
 _FAINT = 60  # of 255, in brightness, with what JPEG adds at an edge
 _OTHER_HUE = 64  # in Cb and Cr together: red is read on a green of the same brightness
 
 
 def erase(picture: Image.Image, sheet: Box, traces: Iterable[Trace]) -> None:
-    """Give each trace the colour of its ground. Rules and letters that stand out from that ground stay."""
+    """Paint over the faint pixels of each trace with its background colour, modifying `picture` in place.
+
+    Lines and letters that stand out from the background stay.
+    """
     scale = picture.width / sheet.width
     for box, mask in traces:
         sides = (box.x0 - sheet.x0, sheet.y1 - box.y1, box.x1 - sheet.x0, sheet.y1 - box.y0)

@@ -1,4 +1,4 @@
-"""交付用の写し: a new PDF that holds a picture of each page as it is seen, and nothing else."""
+"""Makes the copy to hand out (交付用の写し): a new PDF with an image of each page as it is seen, and nothing else."""
 
 import subprocess
 import tempfile
@@ -23,12 +23,12 @@ _LONGEST = 3400  # points: A0
 
 
 class UnsafeRedaction(FileRefused):
-    """The picture of a page would show what was meant to be hidden."""
+    """Raised when the image of a page would show what was meant to be redacted."""
 
 
 @dataclass(frozen=True)
 class Copy:
-    """The new PDF and the picture of each page, in a folder that the caller owns."""
+    """The paths of a flattened PDF and of its page images, in a folder that the caller owns."""
 
     pdf: Path
     pages: Sequence[Path]
@@ -45,11 +45,12 @@ def flatten(
     is_limited: bool = False,
     allows_shades: bool = False,
 ) -> Copy:
-    """Make the copy of `source` in the empty `folder`, and check it. Raises UnsafeRedaction, and as `examine`.
+    """Make an image-only copy of the PDF `source` in the empty `folder`, and verify it.
 
     Its pages are JPEG in grey or in `colour`, or with `mono` black and white in CCITT G4.
-    `is_limited` says that the caller is a limited process already, which cannot start another.
-    `allows_shades` is for JPEG pages, and means what it does in `see_through_pages`.
+    `is_limited` says that the caller already runs in a resource-limited process, which cannot start another.
+    `allows_shades` applies to JPEG pages, and is passed to `see_through_pages`.
+    Raises UnsafeRedaction, LockedFile, BrokenFile, TooManyPages or TooIntricate.
     """
     with opened(name, source, MAX_PAGES) as pdf:
         count = len(pdf.pages)
@@ -80,12 +81,12 @@ def flatten(
 
 
 def refuse_marked(name: str, pdf: pikepdf.Pdf) -> None:
-    """Raise UnsafeRedaction where a redaction was marked and not applied."""
+    """Raise UnsafeRedaction if the PDF has a redaction that was marked but not applied."""
     _refuse(name, "墨塗りの指定が確定していません", "墨塗りを適用して保存", _marked(pdf))
 
 
 def refuse_see_through(name: str, pages: Sequence[int]) -> None:
-    """Raise UnsafeRedaction if there are such pages."""
+    """Raise UnsafeRedaction if `pages`, the numbers of the pages with see-through redaction boxes, is not empty."""
     _refuse(name, "墨塗りが透けています", "不透明な黒で塗り直", pages)
 
 
@@ -106,7 +107,10 @@ def _refuse(name: str, cause: str, remedy: str, pages: Sequence[int]) -> None:
 
 
 def _make(source: Path, folder: Path, colour: bool, allows_shades: bool, report: Report) -> list[int] | None:
-    """Draw the pages, and meanwhile look for see-through boxes; returns their pages, None for an unreadable file."""
+    """Render the pages as JPEG files in `folder`, and meanwhile look for see-through boxes.
+
+    Return the numbers of the pages that have any, or None if the file is unreadable.
+    """
     command = [*PDFTOPPM, *([] if colour else ["-gray"]), str(source), str(folder / "page")]
     with (
         tempfile.TemporaryDirectory(dir=folder) as scratch,
@@ -126,7 +130,10 @@ def _make(source: Path, folder: Path, colour: bool, allows_shades: bool, report:
 
 
 def _make_mono(source: Path, folder: Path, report: Report) -> list[int] | None:
-    """As `_make`, with the drawing and the G4 of the copies that are blacked out here."""
+    """Render the pages as black-and-white G4 files in `folder`, in the same way as for copies that are redacted here.
+
+    Return the numbers of the pages with see-through boxes, or None if the file is unreadable.
+    """
     try:
         with tempfile.TemporaryDirectory(dir=folder) as scratch:
             see_through = list(translucency.see_through_pages(source, Path(scratch)))
@@ -141,7 +148,7 @@ def _make_mono(source: Path, folder: Path, report: Report) -> list[int] | None:
 
 
 def _report_last(log: Path, report: Report) -> None:
-    """pdftoppm says "page last file" of each page, between its warnings."""
+    """Report the latest progress in pdftoppm's log, which has a line "page last file" per page among its warnings."""
     for line in reversed(log.read_text(errors="replace").splitlines()):
         done, total, *_ = [*line.split(), "", ""]
         if done.isdecimal() and total.isdecimal():

@@ -1,4 +1,4 @@
-"""The letters that a string of a PDF font stands for, and the room each takes. pdfminer.six reads the font."""
+"""Decodes the strings of a PDF font into letters and their sizes. pdfminer.six reads the font."""
 
 from collections.abc import Iterable
 from typing import Any, NamedTuple
@@ -15,7 +15,7 @@ UNKNOWN = "\ufffd"
 
 
 class Glyph(NamedTuple):
-    """Lengths are in em."""
+    """One glyph of a PDF font, with its text, advance and bounding box. Lengths are in em."""
 
     text: str
     advance: float
@@ -24,12 +24,15 @@ class Glyph(NamedTuple):
 
 
 def font_key(spec: Any) -> object:
-    """Tell one font of a file from the others, also where it is no object of its own."""
+    """Return a key that identifies a font within its PDF, even if the font is not an indirect object."""
     return spec.objgen if spec.is_indirect else spec.unparse()
 
 
 class Font:
-    """`drawn` gathers the codes of the strings that it was asked for. Raises ValueError for an unreadable font."""
+    """A PDF font that decodes strings into glyphs, and collects their character codes in `drawn`.
+
+    The constructor raises ValueError for an unreadable font.
+    """
 
     def __init__(self, spec: Any) -> None:
         self._font: Any = read_font(spec)
@@ -39,7 +42,7 @@ class Font:
         self.is_vertical: bool = self._font.is_vertical()
 
     def glyphs(self, string: bytes) -> list[Glyph]:
-        """The glyphs of a string."""
+        """Decode a PDF string into its glyphs, and add their codes to `drawn`."""
         codes = codes_of(self._font, string)
         self.drawn.update(codes)
         for code in set(codes) - self._glyphs.keys():
@@ -48,12 +51,12 @@ class Font:
 
     @property
     def known_codes(self) -> set[int]:
-        """The codes that were ever asked for, and those of the font's own ToUnicode table."""
+        """The character codes that this font has decoded so far, plus those in its own ToUnicode table."""
         table = getattr(self._font.unicode_map, "cid2unichr", {}) if "/ToUnicode" in self.spec else {}
         return {*self._glyphs, *table}
 
     def letters(self, codes: Iterable[int]) -> dict[int, str]:
-        """What each code stands for."""
+        """Return a dict from each character code to its Unicode text, or to UNKNOWN."""
         return {code: self._letter(code) for code in codes}
 
     def _letter(self, code: int) -> str:
@@ -73,7 +76,11 @@ class Font:
         return Glyph(text, advance, sides, code == ord(" ") and not self._font.is_multibyte())
 
     def _declared_sides(self, code: int) -> tuple[float, float, float, float] | None:
-        """A Type 3 font has no em; each glyph states its own box."""
+        """Return the bounding box that a Type 3 glyph declares, or None if there is none or the font is of another
+        type.
+
+        A Type 3 font has no em, so each glyph states its own box.
+        """
         if "/CharProcs" not in self.spec:
             return None
         at = 0

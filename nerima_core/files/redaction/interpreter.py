@@ -1,4 +1,4 @@
-"""Reads a page's content streams and form fields into marks, in the order in which they are painted."""
+"""Parses a PDF page's content streams and form fields into marks (painting operations), in painting order."""
 
 from collections.abc import Callable, Iterator
 from copy import copy
@@ -24,7 +24,7 @@ _NUMBERS = {
     "w": "pen", "Tc": "letter_space", "Tw": "word_space", "Tz": "stretch", "TL": "leading", "Ts": "rise", "Tr": "mode",
 }  # fmt: skip
 _COLOUR_OPERATORS = {1: "g", 3: "rg", 4: "k"}
-_GRADIENTS = (2, 3)  # shading types; the others can hold a picture
+_GRADIENTS = (2, 3)  # shading types; the others can contain an image
 _FINE_PEN = 1.2  # points
 _TILE = 64  # pixels: a smaller image in a pattern is a hatching
 
@@ -46,10 +46,11 @@ class _State:
 
 
 class Painting:
-    """The marks of one page of `pdf`, to which it adds objects. `fonts` is shared by the pages of a file.
+    """A parsed page of `pdf`, as a list of marks (painting operations). Parsing adds objects to `pdf`.
 
-    Places are in points on the sheet as it is read, from its lower left corner. `is_unclear` says that something
-    could not be split into marks; `placeless_images` are those of patterns, soft masks and spare appearances.
+    `fonts` is a cache shared by the pages of a file. Coordinates are in points from the lower left corner of the page
+    as it is displayed. `is_unclear` says that something could not be split into marks. `placeless_images` are the
+    images in patterns, soft masks and unused annotation appearances.
     """
 
     font_class = Font
@@ -70,7 +71,7 @@ class Painting:
 
     @classmethod
     def of(cls, page: pikepdf.Page, pdf: pikepdf.Pdf, fonts: dict[object, Font]) -> Painting:
-        """Read a page."""
+        """Parse a PDF page and its annotations into a Painting."""
         self = cls(pdf, fonts)
         self.matrix = sheet_matrix(page)
         self._content.resources = page.obj.get("/Resources", Dictionary())
@@ -83,7 +84,10 @@ class Painting:
         return self
 
     def is_read(self, annotation: Any) -> bool:
-        """Whether the annotation is split into marks; any other is a finding by itself."""
+        """Return whether to parse the annotation into marks, which is so for visible form fields and links.
+
+        Any other annotation is a finding by itself.
+        """
         return annotation.get("/Subtype") in ("/Widget", "/Link") and not is_hidden(annotation)
 
     def _annotation(self, annotation: Any) -> None:
@@ -95,7 +99,7 @@ class Painting:
         if isinstance(look, Dictionary):
             look = look.get(str(annotation.get("/AS", "/Off")))
         for other in (one for entry in children(looks) for one in _states(entry) if one.objgen != _number(look)):
-            self._inspect(other, most=1)  # a check box keeps one sign for its other state
+            self._inspect(other, most=1)  # a checkbox may have one symbol for its other state
         if isinstance(look, pikepdf.Stream):
             own = _matrix(look.get("/Matrix", MATRIX_IDENTITY))
             box = transformed(own, look.BBox)
@@ -201,7 +205,7 @@ class Painting:
         alone = (
             b"q 0 G [] 0 d %s %s S Q" % (b"0 w" if is_filled else b"", path) if telling else path + drawn[len(whole) :]
         )
-        if name in _FILLS and self._state.has_opaque_tiles:  # poppler leaves seams between them
+        if name in _FILLS and self._state.has_opaque_tiles:  # Poppler leaves seams between the tiles
             drawn = b"q 0.5 g %s %s Q %s" % (path, b"f*" if "*" in name else b"f", drawn)
         pieces = [one.piece(len(self.marks), pen) for one in telling or subpaths]
         kind = MarkKind.OUTLINE if telling else MarkKind.PLAIN
@@ -320,7 +324,10 @@ class Painting:
         self.is_unclear |= self._resource("/Shading", name).get("/ShadingType", 2) not in _GRADIENTS
 
     def _inspect(self, stream: Any, *, most: int = 0) -> list[Mark]:
-        """A pattern, mask or spare appearance has no one place on the page, so it must hold nothing to read."""
+        """Parse a pattern, soft mask or unused appearance, and return its marks.
+
+        Such content has no single place on the page, so more than `most` letters in it make the page `is_unclear`.
+        """
         if stream.objgen in self._inspected:
             return self._inspected[stream.objgen]
         inner = Painting(self.pdf, self._fonts)
@@ -359,7 +366,9 @@ def _matrix(numbers: Any) -> Matrix:
 
 
 def sheet_matrix(page: pikepdf.Page) -> Matrix:
-    """From the page's coordinates to the sheet as it is read."""
+    """Return the matrix from the page's own coordinates to points on the page as displayed, after
+    rotation and scaling.
+    """
     unit = max(1.0, float(cast(Any, page.obj.get("/UserUnit", 1))))
     matrix: Matrix = (unit, 0, 0, unit, 0, 0)
     for _ in range(page.rotation // 90 % 4):
@@ -369,7 +378,7 @@ def sheet_matrix(page: pikepdf.Page) -> Matrix:
 
 
 def _frame(annotation: Any, place: Box) -> bytes:
-    """The background and border that a viewer paints by itself."""
+    """Return PDF operators that paint the background and border that a viewer draws for the annotation by itself."""
     rectangle = f"{place.x0:f} {place.y0:f} {place.width:f} {place.height:f} re"
     border = annotation.get("/BS", {}).get("/W", [*annotation.get("/Border", ()), 0, 0, 0][2])
     colours = annotation.get("/MK", {})

@@ -1,4 +1,4 @@
-"""Sorts marks into layers in which none can hide another, so that one drawing serves a whole layer."""
+"""Sorts a PDF page's marks into layers in which none can hide another, so that one rendering tests a whole layer."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
@@ -10,11 +10,15 @@ Overlap = tuple[Piece, Piece, float]
 
 _CELL = 24  # points
 _TOUCH = 1.0  # points: the bands of a scan may overlap so far
-_FINE, _SHORT, _CROWD = 6.0, 72.0, 7  # points wide and long; so many in a cell
+# a stroke's greatest width and length in points, and how many in a cell are a crowd
+_FINE, _SHORT, _CROWD = 6.0, 72.0, 7
 
 
 def overlaps(marks: Sequence[Mark], canvas: Box) -> Iterator[Overlap]:
-    """An earlier piece, a later one of another shape, and how much of the smaller they share."""
+    """Yield (earlier piece, later piece, share) for each overlap between pieces of different shapes.
+
+    The share is how much of the smaller piece is overlapped.
+    """
     grid: dict[tuple[int, int], list[Piece]] = defaultdict(list)
     for piece in (piece for mark in marks for piece in mark.pieces):
         x0, y0, x1, y1 = piece.box.sides
@@ -31,7 +35,10 @@ def overlaps(marks: Sequence[Mark], canvas: Box) -> Iterator[Overlap]:
 
 
 def layers_of(marks: Sequence[Mark], found: Sequence[Overlap], least: float) -> list[list[Mark]]:
-    """Marks that overlap by the share `least` are in different layers, but for those that paint the same path."""
+    """Group the marks into layers, so that marks that overlap by the share `least` or more are in different layers.
+
+    Marks that paint the same path stay together.
+    """
     rivals: dict[int, set[int]] = defaultdict(set)
     for earlier, later, share in found:
         if share >= least:
@@ -52,7 +59,7 @@ def layers_of(marks: Sequence[Mark], found: Sequence[Overlap], least: float) -> 
 
 
 def crowded(marks: Sequence[Mark]) -> list[Mark]:
-    """Plain marks that stand as close as the bars of a code or the strokes of plotted letters."""
+    """Return the marks that are packed as closely as the bars of a barcode or the strokes of plotted letters."""
     cells: dict[tuple[float, float], dict[Box, Mark]] = defaultdict(dict)
     for mark in marks:
         for box in (piece.box for piece in mark.pieces):
@@ -64,7 +71,10 @@ def crowded(marks: Sequence[Mark]) -> list[Mark]:
 
 
 def _is_code(boxes: list[Box]) -> bool:
-    """Many bars side by side, or more dots than a table's dotted rules have: two across and one down."""
+    """Return whether the boxes look like a barcode or a 2D code: many parallel bars, or many dots.
+
+    Dots in two rows and one column are ignored, because a table's dotted lines have those.
+    """
     bars = [box for box in boxes if box.longest > _FINE]
     columns, rows = (
         {box.x0 for box in bars if box.height > box.width},

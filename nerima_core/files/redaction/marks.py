@@ -1,4 +1,4 @@
-"""What a page paints: marks, and the content streams from which the page can be drawn again with or without each."""
+"""The data types for what a PDF page paints: marks, and content streams that can be rendered with or without each."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
@@ -12,19 +12,19 @@ Point = tuple[float, float]
 
 
 class MarkKind(Enum):
-    """What a mark is made of."""
+    """The kinds of content that a PDF painting operator can draw."""
 
     TEXT = auto()
-    INVISIBLE_TEXT = auto()  # paints nothing, as the recognised words of a scan
+    INVISIBLE_TEXT = auto()  # paints nothing, like the OCR text of a scan
     OUTLINE = auto()  # a path that may be a letter, handwriting or a drawing
-    PLAIN = auto()  # rules, boxes and other convex shapes
+    PLAIN = auto()  # straight lines, boxes and other convex shapes
     STENCIL = auto()
     IMAGE = auto()
 
 
 @dataclass(eq=False, slots=True)
 class Piece:
-    """A letter, a subpath or an image, of the mark at `order`. Pieces with the same `shape` are copies."""
+    """One letter, subpath or image of the mark at index `order` on a PDF page. Pieces with equal `shape` are copies."""
 
     box: Box
     order: int
@@ -33,13 +33,16 @@ class Piece:
     size: float = 0.0  # of a letter, in points
     is_upright: bool = True
     is_polygon: bool = False  # a large area with straight sides
-    is_line: bool = False  # says nothing by itself
+    is_line: bool = False  # a single line, which carries no information by itself
     is_thin: bool = False  # a pen line that covers little of its box
 
 
 @dataclass(eq=False)
 class Segment:
-    """Operators of a content stream, and the `bare` ones among them: those that neither paint, clip nor blend."""
+    """A run of operators in a PDF content stream.
+
+    `drawn` has all of them, and `bare` only those that do not paint, clip or blend.
+    """
 
     drawn: bytes
     bare: bytes = b""
@@ -47,7 +50,10 @@ class Segment:
 
 @dataclass(eq=False, kw_only=True)
 class Mark(Segment):
-    """One painting operator. `absent` replaces it in the page; `alone` shows what it stores, on an empty sheet."""
+    """One painting operator of a PDF page, such as showing text or filling a path.
+
+    `absent` replaces it to render the page without it. `alone` renders its content on an empty page.
+    """
 
     kind: MarkKind
     pieces: Sequence[Piece]
@@ -56,14 +62,17 @@ class Mark(Segment):
     is_area: bool = False
     is_contour: bool = False  # a fine line around shapes of the size of letters
     is_annotation: bool = False
-    course: frozenset[Point] = frozenset()  # of an outline; its fill and its contour have the same
+    course: frozenset[Point] = frozenset()  # an outline's points, which its fill and its contour share
     image: Any = None
-    unmasked: bytes = b""  # of an image with a mask
+    unmasked: bytes = b""  # the operator that draws a masked image without its mask
 
 
 @dataclass(eq=False)
 class Content:
-    """A page, or one use of a form XObject; `objects` are the images and forms that its segments name."""
+    """The parsed content of a PDF page, or of one use of a form XObject.
+
+    `objects` are the images and forms that its segments refer to by name.
+    """
 
     form: Any
     resources: Any
@@ -72,18 +81,18 @@ class Content:
 
 
 def bounds(points: Iterable[Point]) -> Box:
-    """The smallest box that holds the points."""
+    """Return the smallest box that contains all the points."""
     xs, ys = zip(*points, strict=True)
     return Box(min(xs), min(ys), max(xs), max(ys))
 
 
 def around(pieces: Iterable[Piece]) -> Box:
-    """The smallest box that holds the pieces."""
+    """Return the smallest box that contains all the pieces."""
     return bounds(corner for one in pieces for corner in ((one.box.x0, one.box.y0), (one.box.x1, one.box.y1)))
 
 
 def transformed(matrix: Matrix, sides: Iterable[Any]) -> Box:
-    """The box around a rectangle, given by any two opposite corners, after the transformation."""
+    """Return the bounding box of a rectangle after applying `matrix`. `sides` gives any two opposite corners."""
     a, b, c, d, e, f = matrix
     x0, y0, x1, y1 = map(float, sides)
     xs = (a * x0 + c * y0, a * x1 + c * y0, a * x0 + c * y1, a * x1 + c * y1)

@@ -1,6 +1,6 @@
-"""Ink that an office puts into a scan in place of a word: a hatching, a row of one sign, a label such as 非開示.
+"""Detects what an office puts into a scan in place of a word: hatching, a repeated symbol, or a label such as 非開示.
 
-The check cannot read a scan, so it knows these by their looks. A recognised word at such a place is the old one.
+The check cannot read a scan, so it recognizes these by their appearance. OCR text at such a place is the redacted word.
 """
 
 import re
@@ -17,26 +17,26 @@ from nerima_core.files.redaction.marks import Piece, around
 from nerima_core.files.redaction.rasters import Place, at_least, below, widened
 from nerima_core.printing.glyphs import find_font
 
-_LABELS = ("開示", "公開", "削除", "省略", "墨塗", "黒塗")  # also of 非開示, 不開示, 非公開, 墨塗り
+_LABELS = ("開示", "公開", "削除", "省略", "墨塗", "黒塗")  # these also match 非開示, 不開示, 非公開 and 墨塗り
 _FAMILIES = ("BIZ UDGothic", "BIZ UDMincho")
-_SIDE = 16  # dots of a letter, as it is compared
+_SIDE = 16  # pixels per side to which a letter is scaled for comparison
 _NEAR = 0.9  # between unit vectors; other pairs of letters are about 1 or more away
 _INK = 160  # of 255
-_SHIFTS = range(13, 27)  # dots at 150 dpi: every period up to 12 points has a multiple here
-_NUDGES = (3, 5)  # dots: what any ink changes by
-_CELL = 4  # dots
+_SHIFTS = range(13, 27)  # pixels at 150 dpi; every period up to 12 points has a multiple here
+_NUDGES = (3, 5)  # pixels; any ink changes when it is shifted this far
+_CELL = 4  # pixels
 _WINDOW = (5, 2)  # cells to each side, along the line and across it
-_CHANGE = 16  # of 255, on average: less is paper or a rule
-_REPEATS = 0.2  # of the change at a nudge
+_CHANGE = 16  # of 255, on average; less is blank paper or a ruled line
+_REPEATS = 0.2  # ink repeats if a shift changes it by less than this share of what a nudge does
 
 
 def replaced(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> set[Piece]:
-    """The recognised letters at which the drawing `page` of the canvas shows such ink."""
+    """Return the OCR letters at which the rendered `page` shows a masking pattern or a label such as 非開示 instead."""
     return {*_on_pattern(canvas, page, letters), *_on_label(canvas, page, letters)} if len(letters) > 1 else set()
 
 
 def _on_pattern(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> Iterator[Piece]:
-    """Different letters on ink that repeats itself along their line."""
+    """Yield runs of differing OCR letters that lie on ink that repeats along the line, such as hatching."""
     is_down = median(abs(a.box.y0 - b.box.y0) - abs(a.box.x0 - b.box.x0) for a, b in pairwise(letters)) > 0
     left, top, *_ = place = canvas.place(around(letters).grown(12))
     part = page.crop(place).filter(ImageFilter.BoxBlur(1))
@@ -62,7 +62,7 @@ def _on_pattern(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> 
 
 
 def _on_label(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> Iterator[Piece]:
-    """Letters on a label that recognition has not read there."""
+    """Yield the OCR letters that lie on a label such as 非開示 (withheld), where the OCR text is not that label."""
     ink = below(page, _INK)
     for place in {place for one in letters for place in _pairs(ink, canvas.place(one.box), one.size * canvas.dots)}:
         if label := _label(page.crop(place)):
@@ -74,7 +74,9 @@ def _on_label(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> It
 
 
 def _pairs(ink: Image.Image, letter: Place, size: float) -> Iterator[Place]:
-    """Ink in the shape of two square letters, with paper around it, that begins at this letter."""
+    """Yield pixel rectangles of ink, beginning at `letter`, that are shaped like two square letters amid
+    blank paper.
+    """
     em, middle = round(size), (letter[1] + letter[3]) // 2
     left, top = letter[0] - em // 2, middle - em
     columns = bytes(ink.crop((left, middle - em // 3, letter[2] + 3 * em, middle + em // 3)).getprojection()[0])
@@ -88,13 +90,13 @@ def _pairs(ink: Image.Image, letter: Place, size: float) -> Iterator[Place]:
 
 
 def _label(part: Image.Image) -> str:
-    """The label that the drawing of two letters looks like, if any."""
+    """Return the masking label, such as 削除, that an image of two letters resembles, or ""."""
     first, second = _halves(part)
     return next((text for text, (one, other) in _models() if dist(first, one) < _NEAR > dist(second, other)), "")
 
 
 def _halves(part: Image.Image) -> list[tuple[float, ...]]:
-    """Each letter as a unit vector, whatever its size and its contrast are."""
+    """Convert each half of an image of two letters to a unit vector, independent of size and contrast."""
     small = part.resize((2 * _SIDE, _SIDE), Image.Resampling.BICUBIC)
     halves = []
     for x in (0, _SIDE):

@@ -1,4 +1,4 @@
-"""The objects of a PDF: which streams its pages show, and every dictionary in the file."""
+"""Walks the objects of a PDF, to list all its dictionaries and to find the streams that its pages draw."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -7,7 +7,7 @@ import pikepdf
 
 Number = tuple[int, int]
 
-# Keys under which a stream serves the object that names it: a font program, a colour profile, a mask, a function.
+# Keys whose stream supports the object that refers to it: a font program, a colour profile, a mask, a function.
 _SERVING = frozenset(
     {
         "/Alternate", "/BG", "/BG2", "/CIDSet", "/CIDToGIDMap", "/CS", "/Colorants", "/ColorSpace", "/DecodeParms",
@@ -21,17 +21,17 @@ _HIDDEN_FLAGS = 2 | 32  # Hidden, NoView
 
 
 def is_hidden(annotation: Any) -> bool:
-    """Whether no viewer shows the annotation."""
+    """Return whether the PDF annotation has the Hidden or NoView flag, so that viewers do not show it."""
     return bool(int(annotation.get("/F", 0)) & _HIDDEN_FLAGS)
 
 
 def is_dictionary(item: Any) -> bool:
-    """Whether `item` has keys; a stream has."""
+    """Return whether `item` is a PDF dictionary or a stream, which also has keys."""
     return isinstance(item, pikepdf.Dictionary | pikepdf.Stream)
 
 
 def dictionaries(pdf: pikepdf.Pdf) -> Iterator[Any]:
-    """Every dictionary and stream of the file, whether or not anything refers to it."""
+    """Yield every dictionary and stream in the PDF, including nested ones and those that nothing refers to."""
     for item in pdf.objects:
         yield from _inner(item)
 
@@ -45,7 +45,7 @@ def _inner(item: Any) -> Iterator[Any]:
 
 
 def children(item: Any) -> list[Any]:
-    """The objects in an array or dictionary."""
+    """Return the PDF objects directly inside an array or a dictionary, or [] for anything else."""
     parts: Iterable[Any] = item if isinstance(item, pikepdf.Array) else ()
     if is_dictionary(item):
         parts = [value for _, value in item.items()]
@@ -53,7 +53,10 @@ def children(item: Any) -> list[Any]:
 
 
 def below(items: Iterable[Any], stop: Iterable[str] = ("/P", "/Parent", "/Pg", "/Dest", "/D")) -> set[Number]:
-    """The numbers of all objects that `items` lead to, but for the way back to a page."""
+    """Return the numbers of `items` and of all PDF objects reachable from them.
+
+    The keys in `stop`, which by default lead back to a page, are not followed.
+    """
     found: set[Number] = set()
     waiting = [item for item in items if isinstance(item, pikepdf.Object)]
     while waiting:
@@ -67,7 +70,9 @@ def below(items: Iterable[Any], stop: Iterable[str] = ("/P", "/Parent", "/Pg", "
 
 
 def masks_of(pdf: pikepdf.Pdf) -> set[tuple[int, int]]:
-    """Pictures that only say how opaque something else is: a picture, or what is drawn in a state."""
+    """Return the object numbers of the PDF's masks: those of images, and the XObjects in graphics
+    states' soft masks.
+    """
     found = set()
     for item in pdf.objects:
         if not isinstance(item, pikepdf.Dictionary | pikepdf.Stream):
@@ -84,7 +89,10 @@ def _resources(item: Any, kind: str) -> list[Any]:
 
 
 class Drawn:
-    """The numbers of the objects that drawing the pages reads. Naming a resource does not draw it."""
+    """Collects in `numbers` the PDF objects that are used to draw the pages.
+
+    Being listed as a resource is not a use.
+    """
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:
         self.numbers: set[Number] = set()
@@ -115,7 +123,7 @@ class Drawn:
             self._use(resources.get(kind, {}).get(name), resources)
 
     def _use(self, item: Any, inherited: Any) -> None:
-        """An image, form, font, pattern or graphics state that a content stream calls."""
+        """Mark an image, form, font, pattern or graphics state as drawn, along with everything that it uses."""
         if not is_dictionary(item) or (item.is_indirect and item.objgen in self.numbers):
             return
         self._serve(item)

@@ -1,4 +1,4 @@
-"""Tells the paths that can carry information (letters, handwriting, drawings) from rules, boxes and backgrounds."""
+"""Distinguishes PDF paths that can carry information (letters, handwriting, drawings) from lines, boxes and fills."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -16,14 +16,14 @@ _STRAIGHT = 0.05  # points
 
 @dataclass
 class Subpath:
-    """Its corners and control points on the sheet."""
+    """One subpath of a PDF path, as its corners and control points on the page."""
 
     points: list[Point]
     is_curved: bool = False
     is_closed: bool = False
 
     def piece(self, order: int, pen: float) -> Piece:
-        """`pen` is the width of its stroke, 0 for a fill."""
+        """Return the subpath as a Piece of the mark at index `order`. `pen` is the stroke's width, or 0 for a fill."""
         box = bounds(self.points)
         shape = (len(self.points), round(box.x1 - box.x0), round(box.y1 - box.y0))
         is_thin = 0 < pen < _PEN and 4 * pen * sum(dist(*step) for step in pairwise(self.points)) < box.area
@@ -37,7 +37,9 @@ class Subpath:
         )
 
     def is_intricate(self, is_filled: bool) -> bool:
-        """Whether it is more than a line, a frame or a convex area."""
+        """Return whether the subpath is more than a line, a frame or a convex area, and so may be a letter or a
+        drawing.
+        """
         if len(self.points) < 3:  # a tablet writes a signature as many short lines
             box = bounds(self.points)
             return not is_filled and min(box.width, box.height) > _STRAIGHT and box.longest <= _STEP
@@ -53,7 +55,10 @@ class Subpath:
         return self.is_curved and self.is_small and not is_filled
 
     def _is_frame(self, steps: Sequence[Point]) -> bool:
-        """A printer driver stores a rectangle's contour as a filled path, with a little knot at each corner."""
+        """Return whether the subpath is only a rectangular frame.
+
+        A printer driver stores a rectangle's contour as a filled path, with a little knot at each corner.
+        """
         box = bounds(self.points)
         reach = min(_PEN, box.longest / 12)
         if any(min(abs(x), abs(y)) > _STRAIGHT and max(abs(x), abs(y)) > reach for x, y in steps):
@@ -63,12 +68,12 @@ class Subpath:
 
     @property
     def is_small(self) -> bool:
-        """Whether it has the size of a letter."""
+        """Whether the subpath is small enough to be a letter."""
         return bounds(self.points).longest <= _SMALL
 
 
 def subpaths_of(instructions: Sequence[Any], matrix: Matrix) -> Iterator[Subpath]:
-    """The subpaths that path construction operators describe."""
+    """Return the subpaths that PDF path construction operators describe, transformed by `matrix`."""
     a, b, c, d, e, f = matrix
     found: list[Subpath] = []
     for instruction in instructions:
@@ -88,7 +93,10 @@ def subpaths_of(instructions: Sequence[Any], matrix: Matrix) -> Iterator[Subpath
 
 
 def intricate(subpaths: Sequence[Subpath], is_filled: bool) -> list[Subpath]:
-    """Those of one path that can carry information. A letter may consist of convex parts alone: 0, 日."""
+    """Return the subpaths of one path that can carry information, such as parts of letters.
+
+    Small shapes with holes count too, because a letter such as 0 or 日 consists only of convex parts.
+    """
     found = [one for one in subpaths if one.is_intricate(is_filled)]
     small = [one for one in subpaths if is_filled and one.is_small]
     boxes = [bounds(one.points) for one in small]

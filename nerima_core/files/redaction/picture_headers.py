@@ -1,4 +1,7 @@
-"""What a JPEG or JPEG 2000 picture carries beside its pixels. Only what describes the pixels or the machine passes."""
+"""Finds metadata and thumbnails in a PDF's JPEG and JPEG 2000 images.
+
+Only data that describes the pixels or the device is allowed.
+"""
 
 import re
 import struct
@@ -16,7 +19,7 @@ from nerima_core.files.redaction.parts import xmp_properties
 
 _THUMBNAIL = "縮小画像"
 _JPEG_START = b"\xff\xd8\xff"
-_MARKER = re.compile(rb"\xff[^\x00\x01\xd0-\xd8\xff]")  # others stand within the pixels, or have no length
+_MARKER = re.compile(rb"\xff[^\x00\x01\xd0-\xd8\xff]")  # other markers occur within the pixel data, or have no length
 _END, _PIXELS_2000, _COMMENT, _COMMENT_2000 = 0xD9, 0x93, 0xFE, 0x64
 _BOXES = frozenset({b"jP  ", b"ftyp", b"rreq", b"jp2h", b"jpch", b"jplh"})
 _XMP = b"http://ns.adobe.com/xap/1.0/\0"
@@ -36,7 +39,10 @@ _SETTING = re.compile(r"\s*\d{1,5}(/\d+)?\s*")
 
 
 def in_pictures(pdf: pikepdf.Pdf, streams: Iterable[pikepdf.Stream]) -> Iterator[Finding]:
-    """The findings of the pictures among the `streams`, and of those that stand within them or within a page."""
+    """Yield findings for thumbnails and metadata in the JPEG and JPEG 2000 images of a PDF.
+
+    It examines the images among `streams`, and the inline images in those streams and in the pages.
+    """
     found: Counter[str] = Counter()
     for picture, data in _pictures(pdf, streams):
         *packing, last = children(picture.get("/Filter")) or [picture.get("/Filter")]
@@ -51,7 +57,7 @@ def in_pictures(pdf: pikepdf.Pdf, streams: Iterable[pikepdf.Stream]) -> Iterator
 
 
 def _pictures(pdf: pikepdf.Pdf, streams: Iterable[pikepdf.Stream]) -> Iterator[tuple[Any, Any]]:
-    """The dictionary of each, and what holds its data."""
+    """Yield (image dictionary, object with its data) for the images among `streams` and for inline images."""
     contents: list[Any] = list(pdf.pages)
     for stream in streams:
         if "/BBox" in stream:  # a form or a pattern
@@ -72,7 +78,10 @@ def _unpacked(data: bytes, filters: list[Any]) -> bytes:
 
 
 def _boxes(data: bytes) -> Iterator[str]:
-    """Of a JPEG 2000 file. A box without a length of four bytes is taken to reach to the end."""
+    """Yield a label for each piece of metadata in the boxes of a JPEG 2000 file.
+
+    A box without a four-byte length is taken to extend to the end.
+    """
     while data.strip(b"\0\r\n "):
         length = int.from_bytes(data[:4])
         end = length if length >= 8 else len(data)
@@ -84,12 +93,12 @@ def _boxes(data: bytes) -> Iterator[str]:
 
 
 def _jpeg(data: bytes) -> Iterator[str]:
-    """Of the segments of a JPEG, or those in front of the pixels of a JPEG 2000 codestream."""
+    """Yield a label for each piece of metadata in a JPEG, or in the header of a JPEG 2000 codestream."""
     data, end = data.removeprefix(b"\xff\x4f"), 0
     while (marker := _MARKER.search(data, end)) and (code := marker[0][1]) != _PIXELS_2000:
         start = marker.end()
         if code == _END:
-            if data[start:].strip(b"\0\xff\r\n "):  # a telephone appends a second picture or a film
+            if data[start:].strip(b"\0\xff\r\n "):  # a phone may append a second image or a video
                 yield "付加データ"
             return
         end = start + int.from_bytes(data[start : start + 2])

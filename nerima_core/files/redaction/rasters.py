@@ -1,4 +1,4 @@
-"""Operations on grey drawings and on masks, which are white where something holds. Lengths are in dots."""
+"""Operations on greyscale images and on masks, which are white where a condition is true. Lengths are in pixels."""
 
 from collections.abc import Iterator
 
@@ -6,29 +6,29 @@ from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
 Place = tuple[int, int, int, int]
 
-CONTRAST = 20  # of 255, in brightness: with less, nobody reads it
-WRITTEN = 0.14  # of a window's dots are edges where it meets one line of writing
+CONTRAST = 20  # of 255, in brightness; a smaller difference is unreadable
+WRITTEN = 0.14  # share of edge pixels in a window that meets one line of writing
 _WINDOW = 12  # 3 mm to each side
-_BUSY = 0.19  # of a window's dots are edges: more than two crossing rules have
+_BUSY = 0.19  # share of edge pixels in a window; more than two crossing lines have
 
 
 def at_least(drawing: Image.Image, least: float) -> Image.Image:
-    """Where it is so bright."""
+    """Return a mask of the pixels whose brightness is at least `least`."""
     return drawing.point([255 * (value >= least) for value in range(256)])
 
 
 def below(drawing: Image.Image, limit: int) -> Image.Image:
-    """Where it is darker than the limit."""
+    """Return a mask of the pixels that are darker than `limit`."""
     return drawing.point([255 * (value < limit) for value in range(256)])
 
 
 def differing(one: Image.Image, other: Image.Image, contrast: int = CONTRAST) -> Image.Image:
-    """Where two drawings can be told apart."""
+    """Return a mask of the pixels at which two images differ in brightness by at least `contrast`."""
     return at_least(ImageChops.difference(one, other), contrast)
 
 
 def edges(drawing: Image.Image, contrast: int = CONTRAST) -> Image.Image:
-    """Where a dot differs from the one beside or above it."""
+    """Return a mask of the pixels that differ by at least `contrast` from the pixel to their left or above them."""
     beside, above = drawing.copy(), drawing.copy()
     beside.paste(drawing, (1, 0))
     above.paste(drawing, (0, 1))
@@ -36,38 +36,47 @@ def edges(drawing: Image.Image, contrast: int = CONTRAST) -> Image.Image:
 
 
 def widened(mask: Image.Image, reach: int) -> Image.Image:
-    """Dilation, for a reach of up to 7. A blur is many times faster than Pillow's rank filters."""
+    """Return the mask dilated by `reach` pixels, up to 7.
+
+    A blur is used because Pillow's rank filters are far slower.
+    """
     return at_least(mask.filter(ImageFilter.BoxBlur(reach)), 1)
 
 
 def narrowed(mask: Image.Image, reach: int) -> Image.Image:
-    """Erosion, for a reach of up to 7."""
+    """Return the mask eroded by `reach` pixels, up to 7."""
     return at_least(mask.filter(ImageFilter.BoxBlur(reach)), 255)
 
 
 def solid(mask: Image.Image, reach: int = 3) -> Image.Image:
-    """Its areas without its lines: at 100 dpi, what is 2 mm wide, as no stroke of an ordinary letter is."""
+    """Return the mask's solid areas, without its thin lines.
+
+    By default, at 100 dpi, areas 2 mm wide remain, which is wider than any stroke of an ordinary letter.
+    """
     return widened(narrowed(mask, reach), reach)
 
 
 def busy(mask: Image.Image, share: float = _BUSY) -> Image.Image:
-    """Where a mask of edges is as dense as writing or a bar code makes it."""
+    """Return a mask of the regions where the edges in `mask` are as dense as in writing or a barcode."""
     return at_least(mask.filter(ImageFilter.BoxBlur(_WINDOW)), 255 * share)
 
 
 def count(mask: Image.Image) -> int:
-    """How many dots it has."""
+    """Count the white pixels of a mask."""
     return mask.histogram()[255]
 
 
 def spread(drawing: Image.Image, mask: Image.Image | None = None) -> int:
-    """The difference between the brightest and the darkest dot within the mask."""
+    """Return the difference between the image's brightest and darkest pixel, within `mask` if one is given."""
     values = [value for value, dots in enumerate(drawing.histogram(mask)) if dots]
     return values[-1] - values[0] if values else 0
 
 
 def patches(mask: Image.Image, cell: int = 4, share: float = 0.01) -> Iterator[tuple[Place, Image.Image]]:
-    """Place and mask of each connected group of cells, of which the mask fills at least the share."""
+    """Yield the pixel rectangle and the mask of each connected region of `mask`.
+
+    Regions are made of squares of `cell` pixels per side, of which the mask fills at least the fraction `share`.
+    """
     cells = at_least(mask.reduce(cell), 255 * share)
     while spots := cells.getbbox():
         first = cells.crop((0, spots[1], cells.width, spots[1] + 1)).tobytes().index(255)

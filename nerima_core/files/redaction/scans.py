@@ -1,4 +1,4 @@
-"""What the pixels of a scan say: whether recognised words stand on ink, and whether a painted box shows writing."""
+"""Analyzes the pixels of a scan: whether its OCR text lies on ink, and whether writing shows through a painted box."""
 
 import warnings
 from collections.abc import Iterator, Sequence
@@ -19,20 +19,20 @@ from nerima_core.files.redaction.mask_patterns import replaced
 from nerima_core.files.redaction.rasters import WRITTEN, at_least, below, busy, count, edges, narrowed, patches, solid
 
 _DPI = 150
-_BODY = 36  # dots: a larger letter is looked at in a reduced drawing
-_STROKE = 3  # dots to either side of a stroke, there is paper
+_BODY = 36  # pixels; a larger letter is examined in a reduced image
+_STROKE = 3  # there is paper this many pixels to either side of a stroke
 _INK = 48  # of 255, darker than that paper
-_LEAST = 0.25  # em of strokes make a letter
+_LEAST = 0.25  # em; the least length of strokes that makes a letter
 _DARK = 128
-_ONE_WAY = frozenset("一二三ー1lIiｌ１Ｉ")  # strokes in one direction, like a rule
+_ONE_WAY = frozenset("一二三ー1lIiｌ１Ｉ")  # their strokes run in one direction, like a ruled line
 _WIDTHS = 12  # more widths of letters than a font has
 _MARKER = 120  # of 255: what is darker may be a painted box
 _FAINT = 10
-_TALLEST = 70  # dots at 100 dpi, 18 mm: a taller dark area is a photograph
+_TALLEST = 70  # pixels at 100 dpi (18 mm); a taller dark area is a photograph
 
 
 def on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
-    """Those of the unseen letters at which the page's images show writing, and no box, pattern or label."""
+    """Return the invisible OCR letters at which the scan shows writing, rather than a blank, box, pattern or label."""
     canvas = Canvas(canvas.painting, canvas.sheet, _DPI)
     typed = {one: one.absent for one in canvas.painting.marks if one.kind is MarkKind.TEXT}
     (page,) = canvas.draw([Variant(typed)], smooth=True)
@@ -44,7 +44,9 @@ def on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
         return _strokes(drawing, _STROKE, 0), _strokes(drawing, 0, _STROKE), dark, solid(dark, 4)
 
     def look(box: Box, size: float) -> tuple[float, float, bool]:
-        """The lengths of the strokes in the weaker and the stronger direction, in em, and whether it is a box."""
+        """Return the stroke lengths in the box's weaker and stronger direction, in em, and whether it is
+        filled dark.
+        """
         reduction = 1 + int(size * canvas.dots // _BODY)
         x0, y0, x1, y1 = (side // reduction for side in canvas.place(box))
         upright, level, dark, boxed = (count(mask.crop((x0, y0, x1, y1))) for mask in masks(reduction))
@@ -62,7 +64,10 @@ def on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
 
 
 def _gaps(letters: Sequence[Piece], blank: set[Piece]) -> Iterator[Piece]:
-    """The blank letters, but for a lone sign and one that recognition has only put beside its ink."""
+    """Yield the OCR letters in `blank` that really have no ink.
+
+    A lone symbol is skipped, and so is a letter that OCR has merely placed beside its ink.
+    """
     # Where each word is stretched to its own width, a letter may be a whole em off.
     is_rough = len({round(one.box.area / one.size**2, 2) for one in letters if one.size}) > _WIDTHS
     for is_blank, group in groupby(letters, blank.__contains__):
@@ -76,13 +81,16 @@ def _gaps(letters: Sequence[Piece], blank: set[Piece]) -> Iterator[Piece]:
 
 
 def _strokes(drawing: Image.Image, x: int, y: int) -> Image.Image:
-    """Dots that are darker than both of their neighbours at this distance. A blur or a mosaic has none."""
+    """Return a mask of the pixels that are darker than both neighbours at the offset (x, y).
+
+    These are strokes, which a blurred or pixelated area lacks.
+    """
     sides = ImageChops.darker(ImageChops.offset(drawing, x, y), ImageChops.offset(drawing, -x, -y))
     return at_least(ImageChops.subtract(sides, drawing), _INK)
 
 
 def shows_through(image: Any, box: Box) -> bool:
-    """Whether a dark bar on the paper of a scan has faint writing in it, as a marker pen leaves it."""
+    """Return whether a dark bar in a scanned image has faint writing in it, as a marker pen leaves it."""
     if image.get("/BitsPerComponent", 8) == 1 or not box.area:
         return False
     drawing = pixels(image, sqrt(box.area / (image.Width * image.Height)) * 100 / 72)
@@ -104,20 +112,22 @@ def shows_through(image: Any, box: Box) -> bool:
 
 
 def may_hold_writing(image: Any) -> bool:
-    """Whether the image of a pattern or soft mask is more than a shadow or a gradient."""
+    """Return whether the image of a pattern or soft mask may contain writing, rather than just a shadow
+    or a gradient.
+    """
     drawing = pixels(image, min(1.0, 1200 / max(image.Width, image.Height)))
     return drawing is None or busy(edges(drawing), WRITTEN).getbbox() is not None
 
 
 def pixels(image: Any, scale: float) -> Image.Image | None:
-    """In grey, reduced by the scale; None for an image that Pillow cannot decode."""
+    """Decode a PDF image to greyscale, reduced by `scale`. Return None if it cannot be decoded."""
     size = max(1, round(image.Width * min(1, scale))), max(1, round(image.Height * min(1, scale)))
     try:
         if image.get("/Filter") in ("/DCTDecode", pikepdf.Array([pikepdf.Name.DCTDecode])):
             picture: Image.Image = Image.open(BytesIO(image.read_raw_bytes()))
             picture.draft("L", size)  # decodes at a fraction of the cost
         else:
-            with warnings.catch_warnings(action="ignore"):  # of modes that pikepdf converts
+            with warnings.catch_warnings(action="ignore"):  # pikepdf warns about the modes that it converts
                 picture = pikepdf.PdfImage(image).as_pil_image()
         return picture.convert("L").resize(size, Image.Resampling.BOX)
     except Exception:  # pikepdf and Pillow have no common class for the formats that they lack

@@ -1,7 +1,7 @@
-"""Tells shadows, glows and gradients from the pictures that can hold something.
+"""Distinguishes shadows, glows and gradients from images that can contain information.
 
-Office stores a shadow as a picture of one colour, whose mask has the shape that casts it. The shadow of a text box
-holds its words legibly, even under an opaque fill, so it passes only while the page still has those very words.
+Microsoft Office stores a shadow as an image of one colour, whose mask has the shape that casts it. The shadow of a text
+box contains its words legibly, even under an opaque fill, so it is harmless only if the page still has the same words.
 """
 
 from collections.abc import Iterator
@@ -20,18 +20,18 @@ from nerima_core.files.redaction.scans import pixels
 _MOST_PIXELS = 3_000_000  # a larger picture is a scan or a photograph
 _NOISE = 6  # of 255
 _LETTER = 60.0  # points: a smaller ring may be a letter
-_FLAT_TOP = 0.25  # of the shadow of a narrow bar
-_OFFSET = 4.0  # points beside its shadow, half of a text still lies
+_FLAT_TOP = 0.25  # the share of a narrow bar's shadow that is at full strength
+_OFFSET = 4.0  # points; at least half of a text lies within this distance of its shadow
 _DPI = 144
-_BLURS = (1, 1.5, 2, 3, 4, 6, 9)  # dots
-_GLOWS = (0, 1, 2, 4, 7, 10, 14)  # dots by which the letters are thickened
-_NUDGES = range(-2, 3)  # dots
-_WINDOW = 8  # dots to each side: a small letter
+_BLURS = (1, 1.5, 2, 3, 4, 6, 9)  # pixels
+_GLOWS = (0, 1, 2, 4, 7, 10, 14)  # pixels by which the letters are thickened
+_NUDGES = range(-2, 3)  # pixels
+_WINDOW = 8  # pixels to each side, the size of a small letter
 _MISFIT = 40  # of 255, on average in a window: Office's shadows have up to 35, and with one other letter 45 or more
 
 
 def is_decoration(canvas: Canvas, mark: Mark) -> bool:
-    """Whether the picture says nothing that the page does not, however much of it is hidden."""
+    """Return whether an image is just a shadow, glow or gradient, which reveals nothing even where it is hidden."""
     colours = _plane(mark.image) if mark.kind is MarkKind.IMAGE else None
     if colours is None:
         return False
@@ -45,7 +45,7 @@ def is_decoration(canvas: Canvas, mark: Mark) -> bool:
 
 
 def is_blurred(mask: Image.Image) -> bool:
-    """Whether the mask fades out, and has no sharp edge."""
+    """Return whether the mask fades out, and has no sharp edge."""
     fades_out = below(mask, _NOISE).getbbox() is not None
     return fades_out and edges(mask, 2 * spread(mask) // 5).getbbox() is None
 
@@ -57,7 +57,10 @@ def _plane(image: object) -> Image.Image | None:
 
 
 def _is_one_colour(colours: Image.Image, mask: Image.Image) -> bool:
-    """The colour may fill the picture, fill only the shape, or be multiplied by the mask."""
+    """Return whether a masked image has a single colour.
+
+    The colour may fill the image, fill only the mask's shape, or be multiplied by the mask.
+    """
     if spread(colours) <= _NOISE:
         return True
     mask = mask.resize(colours.size)
@@ -69,7 +72,10 @@ def _is_one_colour(colours: Image.Image, mask: Image.Image) -> bool:
 
 
 def _is_plain_shape(mask: Image.Image, mark: Mark) -> bool:
-    """A box, a disc or a slice; a frame, an arrow or bars only if they are blurred and larger than a letter."""
+    """Return whether the mask is a simple shape that cannot be writing, such as a box, a disc or a slice.
+
+    A frame, an arrow or bars count only if they are blurred and larger than a letter.
+    """
     left, top, right, bottom = mask.getbbox() or (0, 0, *mask.size)
     if 4 * (right - left) * (bottom - top) < mask.width * mask.height:
         return False  # such as a tick on a clear sheet
@@ -79,14 +85,20 @@ def _is_plain_shape(mask: Image.Image, mark: Mark) -> bool:
 
 
 def _is_bar_chart(mask: Image.Image) -> bool:
-    """Bars stand side by side as blurred letters do, but their tops are flat."""
+    """Return whether the mask looks like the shadow of a bar chart.
+
+    Bars are side by side as blurred letters are, but they have a flat plateau of brightness.
+    """
     peak = spread(mask)
     is_flat = count(at_least(mask, 0.95 * peak)) > _FLAT_TOP * count(at_least(mask, peak / 2))
     return is_flat and any(_has_humps(mask, most=1))
 
 
 def _has_humps(plane: Image.Image, *, most: int) -> Iterator[bool]:
-    """Whether no row, and then whether no column, rises and falls more often. Writing does so at each stroke."""
+    """Yield whether every row, then whether every column, has at most `most` peaks of brightness.
+
+    Writing has a peak at each stroke.
+    """
     for turned in (plane, plane.transpose(Image.Transpose.TRANSPOSE)):
         data = turned.tobytes()
         lines = {data[start : start + turned.width] for start in range(0, len(data), turned.width)}
@@ -108,7 +120,10 @@ def _slopes(line: bytes) -> int:
 
 
 def _repeats_text(canvas: Canvas, mark: Mark, mask: Image.Image) -> bool:
-    """Whether the mask is the text at its place, moved, thickened and blurred. That text is judged by itself."""
+    """Return whether the mask is just a shadow or glow of the page's text at that place.
+
+    That text is checked separately.
+    """
     canvas = Canvas(canvas.painting, mark.pieces[0].box, _DPI)
     texts = [text for text in canvas.painting.marks if text.kind is MarkKind.TEXT and text.pieces]
     texts = [text for text in texts if canvas.sheet.shared(around(text.pieces))]
@@ -161,7 +176,10 @@ def _as_bright_as(model: Image.Image, plane: Image.Image) -> Image.Image:
 
 
 def _misfit(shadow: Image.Image, cast: Image.Image) -> int:
-    """The difference at the worst place. Each letter may be nudged, as Office spaces those of a shadow differently."""
+    """Return how much the actual `shadow` differs from the simulated `cast` at their worst place, out of 255.
+
+    Each letter may shift slightly, because Microsoft Office spaces a shadow's letters differently.
+    """
     nudged = (ImageChops.offset(cast, x, y) for x, y in product(_NUDGES, repeat=2))
     differences = (ImageChops.difference(shadow, moved).filter(ImageFilter.BoxBlur(_WINDOW)) for moved in nudged)
     return spread(reduce(ImageChops.darker, differences))

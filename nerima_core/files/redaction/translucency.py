@@ -1,4 +1,7 @@
-"""Boxes that a picture of the page would see through: translucent ones, and dark ones with darker letters on them."""
+"""Finds redaction boxes that still show their content in an image of the page.
+
+These are translucent boxes, and dark boxes with darker letters on them.
+"""
 
 import subprocess
 from collections.abc import Iterator
@@ -19,30 +22,31 @@ from nerima_core.files.redaction.scans import may_hold_writing
 from nerima_core.files.redaction.shadows import is_blurred, is_decoration
 from nerima_core.printing.uploads.margins import grey_pictures
 
-_DOTS = 50  # an inch
-_CELL = 4  # dots, 2 mm: what is smaller is no box
+_DOTS = 50  # pixels per inch
+_CELL = 4  # pixels (2 mm); anything smaller is not a box
 _DARK = 80  # of 255: a box that is meant to hide
-_TINT = 215  # a lighter one is the shading of a table
+_TINT = 215  # a lighter box is the shading of a table
 _SHADE = 140
-_SHADOW = 160  # of 255: the opacity of a shadow, through which everything is read
+_SHADOW = 160  # of 255; the opacity of a shadow, through which everything is readable
 _WHITE = 250
-_PICTURE = 224  # what stands for a picture: no box, and not white, on which a multiplied box would look opaque
-_READABLE = 60  # letters that are so much lighter than their ground are meant to be read
-_DETAIL = 0.45  # of the dots of a letter's square are edges: more than crossing or double rules have
+# the grey that replaces an image: too light for a box, but not white, on which a multiplied box would look opaque
+_PICTURE = 224
+_READABLE = 60  # letters this much lighter than their background are meant to be read
+_DETAIL = 0.45  # share of edge pixels in a letter's square; more than crossing or double lines have
 _WRITING = ("Tj", "TJ", "'", '"')
 _FILLING = "f F f* B B* b b* S s sh Do BI ID EI"
-_FEW = 30  # dots at 100 dpi: the edges of one small letter
+_FEW = 30  # pixels at 100 dpi; the edges of one small letter
 _STRIP = 12.0  # points: a scan may be stored in bands
-_STRETCH = 10  # pages a process
+_STRETCH = 10  # pages per pdftoppm run
 
 
 def see_through_pages(
     source: Path | bytes, folder: Path, *, only_translucent: bool = False, allows_shades: bool = False
 ) -> Iterator[int]:
-    """The numbers of the pages with such a box; `folder` takes the variants of the file that are drawn.
+    """Yield the numbers of the PDF's pages on which content shows through a redaction box.
 
-    With `allows_shades`, a shade on which letters are read as usual is no box. `only_translucent` implies that,
-    and does not draw a file without any transparency at all.
+    `folder` receives temporary variants of the file. With `allows_shades`, shading on which letters are normally
+    readable is not a box. `only_translucent` implies that, and skips a file that has no transparency at all.
     """
     with _open(source) as pdf:
         last = len(pdf.pages)
@@ -86,7 +90,7 @@ def _has_transparency(source: Path | bytes) -> bool:
 
 
 def _is_whited_out(words: Image.Image, ground: Image.Image, opaque_words: Image.Image, opaque: Image.Image) -> bool:
-    """Whether letters or their outlines show faintly through white that would hide them if it were opaque."""
+    """Return whether letters or their outlines show faintly through white that would hide them if it were opaque."""
     faint = ImageChops.difference(words, ground).point(lambda value: 255 * (0 < value < 2 * _READABLE))
     hidden = ImageChops.darker(opaque_words, opaque).point(lambda value: 255 * (value >= _WHITE))
     paths = ImageChops.difference(ground, opaque)
@@ -98,7 +102,7 @@ def _is_whited_out(words: Image.Image, ground: Image.Image, opaque_words: Image.
 
 
 def _is_painted_out(words: Image.Image, ground: Image.Image, opaque_words: Image.Image, opaque: Image.Image) -> bool:
-    """Whether letters show faintly through a nearly opaque box of any colour."""
+    """Return whether letters show faintly through a nearly opaque box of any colour."""
     box = ImageChops.subtract(differing(ground, opaque, 1), differing(ground, opaque, _READABLE))
     hiding = narrowed(ImageChops.subtract(box, differing(opaque_words, opaque, 1)), 1)
     faint = at_least(_faint_letters(words, ground, reads_dark=True), 1)
@@ -116,21 +120,27 @@ def _boxes(ground: Image.Image, opaque: Image.Image, lightest: int) -> Image.Ima
 
 
 def _faint_letters(words: Image.Image, ground: Image.Image, *, reads_dark: bool) -> Image.Image:
-    """What lies close around a letter that is read is its shadow."""
+    """Return an image of the faint letters, from renderings of a page with text (`words`) and without it (`ground`).
+
+    Pixels close around a readable letter are its shadow, and are left out.
+    """
     letters = ImageChops.difference(words, ground)
     contrast = letters if reads_dark else ImageChops.subtract(words, ground)
     return ImageChops.subtract(letters, widened(at_least(contrast, _READABLE), 2))
 
 
 def _may_cover_something(source: Path | bytes, number: int, translucent: Image.Image, boxes: Image.Image) -> bool:
-    """A shadow or a tinted shape is painted before its words, and a redaction after them."""
+    """Return whether the translucent area of page `number` may be covering content.
+
+    Painting order decides: a shadow or a tinted shape is painted before its text, and a redaction after it.
+    """
     with _open(source) as pdf:
         page = pdf.pages[number - 1]
         painting = Painting.of(page, pdf, {})
         has_comments = any(annotation.get("/Subtype") != "/Link" for annotation in page.obj.get("/Annots", []))
         has_patterns = "scn" in painting.operators and any(map(may_hold_writing, painting.placeless_images))
         if has_comments or has_patterns or painting.is_unclear:
-            return True  # their places and their order are not known
+            return True  # their positions and painting order are unknown
         sheet = transformed(painting.matrix, page.cropbox).within(transformed(painting.matrix, page.mediabox))
         canvas = Canvas(painting, sheet.grown(-MARGIN))
         size = canvas.place(sheet)[2:]
@@ -139,12 +149,12 @@ def _may_cover_something(source: Path | bytes, number: int, translucent: Image.I
 
 
 def _has_veiled_content(canvas: Canvas, area: Image.Image, boxes: Image.Image) -> bool:
-    """`area` is the translucent part of the dark `boxes`."""
+    """Return whether text, a drawing, a barcode or image detail lies under `area`, the translucent part of `boxes`."""
     marks = canvas.painting.marks
     codes = set(crowded([mark for mark in marks if mark.kind is MarkKind.PLAIN]))
     pieces = [piece for mark in marks for piece in mark.pieces if area.crop(canvas.place(piece.box)).getbbox()]
     covers = [piece for piece in pieces if not piece.text and not piece.is_thin]
-    has_shading = "sh" in canvas.painting.operators  # it is no mark, and may lie over anything
+    has_shading = "sh" in canvas.painting.operators  # a shading is not a mark, and may lie over anything
     for piece in pieces:
         mark = marks[piece.order]
         if piece.is_polygon or (mark.kind is MarkKind.PLAIN and mark not in codes):
@@ -160,7 +170,7 @@ def _has_veiled_content(canvas: Canvas, area: Image.Image, boxes: Image.Image) -
 
 
 def _has_detail(canvas: Canvas, picture: Mark, area: Image.Image) -> bool:
-    """A slide's background has none."""
+    """Return whether the image has edges within `area`, unlike a plain slide background."""
     (drawing,) = canvas.draw([Variant({picture: picture.alone}, is_bare=True)])
     box = picture.pieces[0].box
     is_strip = min(box.width, box.height) < _STRIP
@@ -169,12 +179,18 @@ def _has_detail(canvas: Canvas, picture: Mark, area: Image.Image) -> bool:
 
 
 def _is_dark_outline(canvas: Canvas, piece: Piece, boxes: Image.Image) -> bool:
-    """Outlined letters on top of a box are hidden by it too, unless they are light."""
+    """Return whether the piece is a shape that lies entirely within the dark `boxes`.
+
+    Outlined letters on top of a box are hidden by it too, unless they are light.
+    """
     return not piece.text and below(boxes.crop(canvas.place(piece.box)), 255).getbbox() is None
 
 
 def _blank_images(pdf: pikepdf.Pdf) -> None:
-    """A photograph's dark parts are no box, nor is a shadow. Another image that is mostly translucent may be one."""
+    """Replace the PDF's opaque images with light grey and clear its faint shadows, so that neither is taken for a box.
+
+    Other images that are mostly translucent stay, because they may be boxes.
+    """
     images = [item for item in pdf.objects if isinstance(item, pikepdf.Stream) and item.get("/Subtype") == "/Image"]
     masks = objects.masks_of(pdf)
     for image in images:
@@ -190,7 +206,10 @@ def _blank_images(pdf: pikepdf.Pdf) -> None:
 
 
 def _is_opaque(mask: Image.Image) -> bool:
-    """The picture of a marker pen's strokes is opaque only where they cross."""
+    """Return whether an image's soft mask counts as opaque rather than translucent.
+
+    Having some opaque pixels is not enough, because a marker pen's strokes are opaque where they cross.
+    """
     opaque = at_least(mask, 255)
     veil = narrowed(ImageChops.subtract(at_least(mask, _SHADOW), opaque), 2)
     return count(opaque) > (0 if is_blurred(mask) else count(veil))
@@ -224,7 +243,7 @@ def _remove_words(pdf: pikepdf.Pdf) -> None:
 
 
 def _make_opaque(pdf: pikepdf.Pdf) -> bool:
-    """Take all transparency out; whether there was any."""
+    """Remove the transparency from the PDF in place, and return whether there was any."""
     changed = False
     for item in objects.dictionaries(pdf):
         for key in {"/ca", "/CA"} & set(item.keys()):

@@ -1,7 +1,7 @@
-"""Accounts for every object of a PDF: whatever holds content that no page shows is a finding.
+"""Accounts for every object of a PDF, and reports any content that no page shows.
 
-Content is in streams and in strings. A stream must be drawn, or serve what is drawn; a string must stand on a page, or
-be of the few kinds that only programs read. So a hiding place that nobody has thought of is reported too.
+Content is in streams and in strings. A stream must be drawn, or support what is drawn. A string must appear on a page,
+or be of the few kinds that only programs read. So a hiding place that nobody has thought of is reported too.
 """
 
 import re
@@ -17,7 +17,7 @@ from nerima_core.files.redaction.findings import Finding, Hidden
 from nerima_core.files.redaction.parts import count_values
 from nerima_core.files.redaction.picture_headers import in_pictures
 
-# What lies under these keys has a finding of its own (parts, covering).
+# The content under these keys is reported by other checks (`parts`, `covering`).
 _REPORTED = ("/Thumb", "/PieceInfo", "/EmbeddedFiles", "/EF", "/JS", "/XFA", "/OCProperties")
 _TECHNICAL = frozenset(
     {
@@ -26,14 +26,14 @@ _TECHNICAL = frozenset(
         "/Panose", "/Registry", "/RegistryName", "/Tabs",
     }
 )  # fmt: skip
-# Names that parts of a document call each other by: harmless unless they are words.
+# Keys with the identifiers by which parts of a document refer to each other. They are harmless unless they are words.
 _IDENTIFIERS = frozenset({"/CA", "/D", "/Dest", "/Headers", "/ID", "/Limits", "/Names", "/NM", "/P", "/T"})
 _IDENTIFIER = re.compile(r"[!-?A-~]*")
 _STRUCTURE = frozenset({"/XRef", "/ObjStm", "/Metadata"})
 
 
 def unaccounted(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
-    """The findings of the whole file; `shown` is all that one reads on its pages."""
+    """Yield findings for the content in the PDF that no page shows. `shown` is all the visible text of its pages."""
     reported = _reported(pdf)
     pages = {page.obj.objgen for page in pdf.pages}
     drawn = objects.Drawn(pdf).numbers
@@ -59,7 +59,7 @@ def unaccounted(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
 
 
 def _reported(pdf: pikepdf.Pdf) -> set[objects.Number]:
-    """The objects that another check reports, whatever they hold."""
+    """Return the numbers of the PDF objects that other checks report, so that this one can skip them."""
     parts = [item[key] for item in objects.dictionaries(pdf) for key in _REPORTED if key in item]
     annotations = [one for page in pdf.pages for one in page.obj.get("/Annots", [])]
     comments = [one for one in annotations if one.get("/Subtype") not in ("/Link", "/Widget", "/Popup")]
@@ -77,12 +77,12 @@ def _holds_content(stream: pikepdf.Stream, pdf: pikepdf.Pdf) -> bool:
         return False  # the file's own tables; metadata is read by `parts`
     if stream.get("/Subtype") == "/Image" or len(stream.read_raw_bytes()) > 200:
         return True
-    # An empty form, or the brackets that an editor put around a page.
+    # Ignore an empty form, and the q/Q pair that an editor puts around a page.
     return bool(set(stream.read_bytes().split()) - {b"q", b"Q", b"/Tx", b"BMC", b"EMC"})
 
 
 def _destinations(pdf: pikepdf.Pdf) -> Iterator[str]:
-    """The names of the places that links lead to: a word processor's bookmarks, the anchors of a web page."""
+    """Yield the names of the PDF's link destinations, such as a word processor's bookmarks or a web page's anchors."""
     for item in objects.dictionaries(pdf):
         if isinstance(places := item.get("/Dests"), pikepdf.Dictionary):
             yield from places.keys()
@@ -94,7 +94,7 @@ def _destinations(pdf: pikepdf.Pdf) -> Iterator[str]:
 
 
 def _strings(pdf: pikepdf.Pdf, reported: set[objects.Number]) -> Iterator[str]:
-    """The strings that must stand on a page; those that `telling` and `links` judge are left to them."""
+    """Yield the PDF's strings that should also be visible on a page. Those that other checks judge are skipped."""
     links = [one.get("/A") for page in pdf.pages for one in page.obj.get("/Annots", [])]
     addresses = {str(link.get("/URI", "")) for link in links if isinstance(link, pikepdf.Dictionary)}
     named = objects.below(
@@ -115,12 +115,12 @@ def _is_text(item: Any) -> bool:
 
 
 def _is_own(item: Any) -> bool:
-    """A dictionary without a number; one with a number is visited by itself."""
+    """Return whether `item` is a direct dictionary. An indirect one is visited separately."""
     return objects.is_dictionary(item) and not item.is_indirect
 
 
 def _strings_of(item: Any, key: str, addresses: set[str], depth: int = 0) -> Iterator[str]:
-    """Of a dictionary, or of the value that stands under `key`."""
+    """Yield the strings in a PDF object that may be content, recursively. `key` is the key under which it is stored."""
     if isinstance(item, pikepdf.String):
         text = str(item)
         is_identifier = key in _IDENTIFIERS and _IDENTIFIER.fullmatch(text)

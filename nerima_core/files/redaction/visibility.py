@@ -1,7 +1,7 @@
-"""Finds what a page stores and does not show, by drawing it with and without each layer of marks.
+"""Finds what a PDF page stores but does not show, by rendering it with and without each layer of marks.
 
 What hides a mark does not matter: a box, a stroke, an image, a glyph, a form field, a clip, a mask, a blend mode or the
-colour of its background. What changes nothing in the drawing when it is taken out is hidden.
+colour of its background. A mark is hidden if removing it does not change the rendering.
 """
 
 from collections.abc import Iterator, Sequence
@@ -30,27 +30,27 @@ from nerima_core.files.redaction.rasters import (
 )
 from nerima_core.files.redaction.shadows import is_decoration
 
-_HALF = 0.5  # a letter is hidden when that much of its strokes is
-_HATCHED = 0.65  # or when so much is, in however fine a mesh
-_MOSTLY = 0.85  # and a large drawing, which others may overlap, when that much is
-_WHOLLY = 0.99  # the areas of a chart lie behind each other
-_CODE = 0.11  # of its dots are edges, where a code has large modules
+_HALF = 0.5  # a letter is hidden if this share of its strokes is
+_HATCHED = 0.65  # or if this share is, even by a fine mesh
+_MOSTLY = 0.85  # the share for a large drawing, which others may overlap
+_WHOLLY = 0.99  # the share for a polygon, because the areas of a chart lie behind each other
+_CODE = 0.11  # share of edge pixels in a barcode with large modules
 _LARGE = 100.0  # points
 _SMALLEST_LETTER = 2.0  # points
 _HEADLINE = 24.0  # points: its strokes may be as wide as a box
-_SMALLEST = 20.0  # square points; less of an image is a dot or a rule
-_FEW = 30  # dots: the strokes of one small letter
+_SMALLEST = 20.0  # square points; a smaller part of an image is a dot or a line
+_FEW = 30  # pixels; the strokes of one small letter
 _BLACK = 48  # of 255
 _FLAT = 12  # of 255: the noise of a blanked place
 _INK = 48  # of 255: more than the noise of paper
 _PAPER = 200  # of 255
-_RULE_ENDS = 4  # dots
-_UNRULED = 0.6  # of a hidden part: closer lines are a hatching or a code
+_RULE_ENDS = 4  # pixels
+_UNRULED = 0.6  # share of a hidden part that must remain; closer lines are hatching or a barcode
 _MOST_LAYERS = 12
-_COARSEST = 0.45  # dots a point
-# How much two marks must overlap to be drawn apart.
+_COARSEST = 0.45  # pixels per point
+# How much two marks must overlap to be rendered in separate layers.
 _OVERLAP = {MarkKind.TEXT: 0.3, MarkKind.OUTLINE: 0.3, MarkKind.STENCIL: 0.0, MarkKind.IMAGE: 0.0}
-# Pale shapes on white are seen; dark ones on black are not.
+# Squared, because pale shapes on white are visible but dark ones on black are not.
 _LIGHTNESS = [value * value // 255 for value in range(256)]
 _PALEST = 24  # of that lightness: a tint of 5 % is seen, one of 4 % is not
 _TINT = 3  # of 255
@@ -58,7 +58,9 @@ _PLACING = frozenset({"q", "Q", "cm", "Do", "BT", "ET", "Tf", "Tm", "Td", "TD", 
 
 
 class Visibility:
-    """The hidden `letters`, `drawings` and parts of `images` of a page, and the places that are `unclear`."""
+    """The hidden `letters`, `drawings` and parts of `images` on a PDF page, and the `unclear` places it
+    cannot judge.
+    """
 
     def __init__(self, canvas: Canvas) -> None:
         self._canvas, self._marks = canvas, canvas.painting.marks
@@ -77,16 +79,16 @@ class Visibility:
 
     @cached_property
     def page(self) -> Image.Image:
-        """The page as it is."""
+        """A greyscale rendering of the unmodified page."""
         return self._canvas.draw([Variant()])[0]
 
     @cached_property
     def black(self) -> Image.Image:
-        """Its areas of solid black."""
+        """A mask of the page's solid black areas."""
         return solid(below(self.page, _BLACK))
 
     def _is_plain_scan(self) -> bool:
-        """One image that nothing can cover or clip need not be drawn."""
+        """Return whether the page is a single image that nothing can cover or clip, and so need not be rendered."""
         painted = [one for one in self._marks if one.kind is not MarkKind.INVISIBLE_TEXT]
         if len(painted) != 1 or painted[0].kind is not MarkKind.IMAGE or painted[0].unmasked:
             return False
@@ -138,13 +140,16 @@ class Visibility:
         if lost:
             changed = differing(self.page, without, 1)
             self.faint_letters |= {letter for letter in lost if changed.crop(self._canvas.place(letter.box)).getbbox()}
-        if hidden and not lost:  # glyphs that stand elsewhere than their font says, or that it calls blanks
+        if hidden and not lost:  # glyphs that are not where their font says, or that it declares as blanks
             for letter in letters:
                 hidden.paste(0, self._canvas.place(letter.box.grown(letter.size / 3)))
             self.unclear += self._clusters(hidden)
 
     def _lost_without_contours(self, layer: Sequence[Mark], lost: set[Piece], strokes: Image.Image) -> set[Piece]:
-        """Acrobat makes a letter bold by a path around it, which is drawn over the whole of a thin stroke."""
+        """Return the letters in `lost` that stay hidden when the page is rendered without fine contour lines.
+
+        Acrobat makes a letter bold with a path around it, which can cover the whole of a thin stroke.
+        """
         contours = {mark: mark.absent for mark in self._marks if mark.is_contour}
         if not lost or not contours:
             return lost
@@ -158,13 +163,16 @@ class Visibility:
         place = self._canvas.place(letter.box)
         own = strokes.crop(place)
         if own.getbbox() is None or (letter.size < _SMALLEST_LETTER and letter.box.longest < _SMALLEST_LETTER):
-            return letter.text.isalnum()  # a blank, or a dot beside its place, hides nothing
+            return letter.text.isalnum()  # a blank, or punctuation drawn outside its box, hides nothing
         if hidden is None or (lost := unchanged.crop(place)).getbbox() is None:
             return False
         return count(hidden.crop(place)) >= _HALF * count(own) or count(lost) >= _HATCHED * count(own)
 
     def _paths(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
-        """A path is seen by its contour: the page changes there when the path is taken out."""
+        """Add the hidden paths of one layer to `drawings`.
+
+        A path is visible if removing it changes the page along its contour.
+        """
         is_outline = layer[0].kind is MarkKind.OUTLINE
         if is_outline:
             self._writing.append((widened(below(alone, 128), 1), ()))
@@ -172,7 +180,7 @@ class Visibility:
         seen = widened(differing(self.page.point(_LIGHTNESS), without.point(_LIGHTNESS), _PALEST), 2)
         self._note_trace(ImageChops.subtract(contours, seen), without)
         if is_outline:
-            # A chart's slice is seen in a tint in which a letter's strokes are not.
+            # A chart's slice is visible in a tint too pale for a letter's strokes.
             seen = ImageChops.lighter(seen, widened(solid(differing(self.page, without, _TINT)), 3))
             # A box and the letters under it may be one path.
             seen = ImageChops.subtract(seen, narrowed(self.black, 4))
@@ -204,13 +212,16 @@ class Visibility:
         self.traces.append(ImageChops.darker(hidden, differing(self.page, without, 1)))
 
     def _clusters(self, hidden: Image.Image) -> Iterator[Box]:
-        """Places with as many hidden dots as a letter has."""
+        """Yield the box of each cluster in the mask `hidden` that has at least as many pixels as a small letter."""
         for place, _ in patches(widened(hidden, 3)):
             if count(hidden.crop(place)) >= _FEW:
                 yield self._canvas.box_at(place)
 
     def _hidden_parts(self, layer: Sequence[Mark], drawings: Sequence[Image.Image]) -> list[Box]:
-        """Telling a shadow is slow, so it is done only where something is hidden."""
+        """Return the boxes of the hidden parts of a layer's images, ignoring shadows and other decoration.
+
+        Detecting decoration is slow, so it is done only if something is hidden.
+        """
         boxes = list(self._images(layer, drawings))
         pictures = [mark for mark in layer if not (boxes and is_decoration(self._canvas, mark))]
         if len(pictures) == len(layer):
@@ -218,7 +229,10 @@ class Visibility:
         return list(self._images(pictures, self._canvas.draw(_as_boxes(pictures)))) if pictures else []
 
     def _images(self, layer: Sequence[Mark], drawings: Sequence[Image.Image]) -> Iterator[Box]:
-        """An image is seen where the page changes when it turns from black to white."""
+        """Yield the boxes in which the layer's images have hidden content.
+
+        An image is visible wherever the page changes when the image is turned from black to white.
+        """
         black, white, bare = drawings
         effect = ImageChops.difference(black, white)
         area = below(bare, 128)
@@ -246,7 +260,7 @@ class Visibility:
         paper = ImageChops.darker(rasters.at_least(stored[-1], _PAPER), narrowed(beyond, 1))
         lost = ImageChops.darker(edges(stored[-1], _INK), widened(paper, 1))
         if masked:
-            # poppler leaves a pale fringe of what a colour key takes out.
+            # Poppler leaves a pale fringe of what a colour key removes.
             is_keyed = any(isinstance(one.image.get("/Mask"), pikepdf.Array) for one in masked)
             contrast = 2 * _INK if is_keyed else rasters.CONTRAST
             shown = widened(edges(stored[0], contrast), 6)
@@ -255,7 +269,10 @@ class Visibility:
 
     @cached_property
     def _thin_writing(self) -> Image.Image:
-        """Strokes that are written on an image; ■ and other solid glyphs cover it."""
+        """A mask of the page's thin text and drawing strokes, which do not count as covering an image.
+
+        Solid glyphs such as ■ do cover it, and are left out.
+        """
         thin = Image.new("L", self._writing[0][0].size if self._writing else self.page.size)
         for strokes, marks in self._writing:
             wide = solid(strokes)
@@ -269,7 +286,9 @@ class Visibility:
     def _holds_something(
         self, stored: Sequence[Image.Image], area: Image.Image, place: rasters.Place, patch: Image.Image
     ) -> bool:
-        """Whether a hidden part of an image is neither blanked nor a copy of what the page shows there."""
+        """Return whether a hidden part of an image has content: it is neither blank nor a copy of what the page shows
+        there.
+        """
         framed = Image.new("L", (patch.width + 2, patch.height + 2))
         framed.paste(patch, (1, 1))
         inner = next((one for reach in (2, 1) if (one := narrowed(framed, reach)).getbbox()), framed)
@@ -289,7 +308,10 @@ class Visibility:
 
 
 def _beside_rules(picture: Image.Image, place: rasters.Place, hidden: Image.Image) -> Image.Image:
-    """Leave out a few thin rules that come out on both sides, as a table's do in a call-out's flattened shadow."""
+    """Return the mask `hidden` without a few thin lines of the image that extend beyond it on both sides.
+
+    A table's lines do so in a call-out's flattened shadow.
+    """
     left, top, right, bottom = place
     rest = hidden
     for wider, size in (
@@ -303,7 +325,10 @@ def _beside_rules(picture: Image.Image, place: rasters.Place, hidden: Image.Imag
 
 
 def _apart(strokes: Image.Image, unchanged: Image.Image) -> Image.Image | None:
-    """The unchanged strokes that are not a dot beside one that is read, as a letter's shadow is. None: all are read."""
+    """Return a mask of the hidden strokes: the `unchanged` ones that are not right beside a visible stroke.
+
+    That leaves out a letter's shadow. Return None if all the strokes are visible.
+    """
     if unchanged.getbbox() is None:
         return None
     return ImageChops.subtract(strokes, widened(ImageChops.subtract(strokes, unchanged), 1))

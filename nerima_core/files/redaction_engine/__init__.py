@@ -1,4 +1,4 @@
-"""墨塗り: reading the pages of an original, suggesting what to withhold, and burning the black into a copy.
+"""The redaction engine (墨塗り): reads an original's pages, suggests what to withhold, and makes the blacked-out copy.
 
-Nothing here knows the database. Files are parsed only in the limited process of `files.redaction.apart`.
+Nothing here uses the database. Files are parsed only in the resource-limited process of `files.redaction.apart`.
 """

@@ -1,4 +1,4 @@
-"""住所: a place, its numbers, and the building after them."""
+"""Finds Japanese addresses (住所) in text: a place name, its block numbers, and the building after them."""
 
 import re
 from collections.abc import Iterator
@@ -61,7 +61,10 @@ _LIVES = re.compile(r"在住|[にで](?:住|居住|在住|一人暮|暮ら)|[へ
 
 
 def addresses(text: str, lexicon: Lexicon) -> Iterator[Span]:
-    """With the postal code before and the building after each."""
+    """Yield the span of each address in `text`, including the postal code before it and the building after it.
+
+    Postal codes and buildings with a room number are also found by themselves, so spans may overlap.
+    """
     places = [word for word in lexicon.words(text) if word.kind == PLACE]
     named = {at for word in places for at in range(word.start, word.end)}
     in_kana = {at for match in _KANA_TOWN.finditer(text) for at in range(*match.span())}
@@ -82,13 +85,15 @@ def addresses(text: str, lexicon: Lexicon) -> Iterator[Span]:
 
 
 def plain(address: str) -> str:
-    """One spelling of a folded address, for comparing: 練馬区豊玉北9-81-4."""
+    """Normalize a folded address for comparison, as in 練馬区豊玉北9-81-4: no postal code or prefecture,
+    and hyphens.
+    """
     address = _PREFECTURE.sub("", POSTAL_CODE.sub("", address, count=1) or address)
     return re.sub(r"(?<=\d)(?:丁目|番地の?|番|号室?|[のー])", "-", in_figures(address)).strip("-〒")
 
 
 def _beginning(text: str, numbers: int, limit: int, named: set[int]) -> int:
-    """Where the place before the numbers begins."""
+    """Return the index at which the place name before an address's numbers begins."""
     start = numbers
     while start > max(limit, numbers - 40):
         is_inner_space = text[start - 1] == " " and (start == numbers or text[start - 2] in "都道府県郡市区町村")
@@ -115,7 +120,7 @@ def _is_address(numbers: re.Match[str], place: str, is_named: bool) -> bool:
 
 
 def _is_next_field(words: str) -> bool:
-    """What looks like a building may be the next line of a form or a list."""
+    """Return whether text that looks like a building's name is really the next field of a form, or another address."""
     is_address = _TOWN.search(words[:8]) and not re.search(_HOUSES, words)
     return bool(is_address or re.search("氏 ?名|住 ?所|電 ?話|生年月日|連絡先|続柄", words))
 
@@ -126,7 +131,7 @@ def _with_postal_code(text: str, start: int) -> int:
 
 
 def towns(text: str, lexicon: Lexicon) -> Iterator[tuple[Span, bool]]:
-    """Places without numbers: a town within its city, or where somebody is said to live; and whether that is said."""
+    """Yield (span, is a home) for each place name without numbers: a town with its city, or where somebody lives."""
     named = {at for word in lexicon.words(text) if word.kind == PLACE for at in range(word.start, word.end)}
     marks = "".join("x" if at in named or text[at] in "市区町村郡" else " " for at in range(len(text)))
     for run in re.finditer("x{3,}", marks):

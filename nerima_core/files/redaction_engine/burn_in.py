@@ -1,4 +1,4 @@
-"""写し: a new PDF of pictures, with the black burnt in before they are compressed."""
+"""Makes the redacted copy (写し): a new PDF of page images, with the black boxes painted in before compression."""
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
@@ -19,13 +19,16 @@ if TYPE_CHECKING:
 
 Tone = Literal["auto", "mono", "grey", "colour"]
 _TONES: list[Tone] = ["mono", "grey", "colour"]  # "auto" takes the first that loses nothing
-_SECONDS = 120  # a page
-_PREVIEWS, _PREVIEW_DPI = 25, 50  # pages at a time
-_JPEG_BLOCK = 8  # dots; a block that is only partly black would decode with ripples
+_SECONDS = 120  # per page
+_PREVIEWS, _PREVIEW_DPI = 25, 50  # pages per batch, and their resolution
+_JPEG_BLOCK = 8  # pixels; a block that is only partly black would decode with ripples
 
 
 class Sheet(NamedTuple):
-    """One page of the copy. Neighbours from one original share one `content`, which is then called once."""
+    """One page to put in the redacted copy: its original, page number, rotation, boxes to black out and colour mode.
+
+    Consecutive pages of one original share one `content` function, which is then called only once.
+    """
 
     content: Callable[[], bytes]
     number: int
@@ -36,7 +39,11 @@ class Sheet(NamedTuple):
 
 
 class Compared(NamedTuple):
-    """A finished page against its original: its tone, where nothing can be read, and (kind, box, text) of each loss."""
+    """The result of comparing a redacted page with its original.
+
+    `tone` is the colour mode used, `black` the areas where nothing can be read, and `faults` the (kind, box, text) of
+    each piece of content that the copy has lost.
+    """
 
     tone: Tone
     black: Sequence[Box]
@@ -44,7 +51,7 @@ class Compared(NamedTuple):
 
 
 class NotBlack(FileRefused):
-    """A box lies off its page, or does not decode to black."""
+    """Raised when a redaction box lies off its page, or is not black in the encoded image."""
 
     template = (
         "原本の{}ページに、黒く塗れなかった箇所があるため、写しを作成できません。"
@@ -53,7 +60,10 @@ class NotBlack(FileRefused):
 
 
 def burn(sheets: Sequence[Sheet], note: Callable[[Compared], object] = lambda compared: None) -> bytes:
-    """The copy: the same bytes for the same sheets. `note` is given each page's comparison. Raises FileRefused."""
+    """Return the redacted copy as PDF bytes, which are always the same for the same sheets.
+
+    `note` is called with each page's comparison with its original. Raises FileRefused.
+    """
     from nerima_core.files.redaction_engine.picture_pdf import write_pdf
 
     if not sheets:
@@ -93,7 +103,7 @@ def _burnt(source: PageSource, sheets: Sequence[Sheet]) -> Iterator[tuple[bytes,
 
 
 def _drawn(source: PageSource, sheets: Sequence[Sheet]) -> Iterator[Image.Image]:
-    """In grey where a preview shows no colour, which saves a third of the time."""
+    """Yield a rendering of each page, in grey unless it needs colour. Grey saves a third of the time."""
     from nerima_core.files.redaction_engine.picture_pdf import DPI
     from nerima_core.files.redaction_engine.sources import is_grey
 
@@ -104,7 +114,10 @@ def _drawn(source: PageSource, sheets: Sequence[Sheet]) -> Iterator[Image.Image]
 
 
 def _blackened(page: Image.Image, sheet: Sheet, size: Size) -> tuple[bytes, Compared]:
-    """Paints on `page`. All that is compared is decoded from the bytes that go into the copy."""
+    """Paint the redaction boxes onto `page` in place, and return the encoded image and its comparison with `page`.
+
+    The comparison decodes the very bytes that go into the copy. Raises NotBlack.
+    """
     from PIL import Image
 
     from nerima_core.files.redaction_engine.comparison import is_blank, losses
@@ -134,7 +147,10 @@ def _blackened(page: Image.Image, sheet: Sheet, size: Size) -> tuple[bytes, Comp
 
 
 def _dots(box: Box, sheet: Sheet, size: Size, sides: tuple[int, int]) -> tuple[int, int, int, int]:
-    """The dots that the box touches, and one more: the drawing's size is rounded."""
+    """Return the pixel rectangle to paint black for a box. Raises NotBlack if the box is off the page.
+
+    It is one pixel larger, because the image's size is rounded, and for JPEG it is extended to whole blocks.
+    """
     box, (columns, rows), paper = Box(*box).within(size), sides, size.turned(sheet.turn)
     if not (box.width > 0 and box.height > 0):
         raise NotBlack(sheet.number)

@@ -1,4 +1,4 @@
-"""The pixels of a finished page against those of its original. For use inside the limited process only."""
+"""Compares the pixels of a redacted page with those of its original. Use it only in the resource-limited process."""
 
 from collections.abc import Iterator, Sequence
 from functools import reduce
@@ -7,17 +7,21 @@ from PIL import Image, ImageChops, ImageFilter
 
 from nerima_core.files.redaction.rasters import CONTRAST, Place, at_least, below, narrowed, patches, solid
 
-_STEP = 3  # dots of the page to one of the comparison: at 100 dpi a scanner's noise has averaged out
+_STEP = 3  # page pixels per comparison pixel; at 100 dpi a scanner's noise has averaged out
 _GROUND = ImageFilter.BoxBlur(3)
 _CELL, _NEAR = 4, ImageFilter.BoxBlur(2)  # 1 mm, and the 5 mm around it
 _SPECK = 0.02  # of those 5 mm: less is dust, or the fringe of a stroke
 _DARK, _DARKENED, _WHITE = 80, 56, 250  # of 255
-_FADED = 3  # times less contrast
-_INK = 32  # of 255, from the ground
+_FADED = 3  # ink has vanished if its contrast falls by this factor
+_INK = 32  # of 255, the difference from the background
 
 
 def losses(original: Image.Image, copy: Image.Image) -> Iterator[tuple[str, Place]]:
-    """Where the copy has "vanished" ink or a "blackened" area. `original` has the marks too."""
+    """Yield (kind, pixel rectangle) for each area where the copy has lost content: "vanished" ink or a "blackened"
+    area.
+
+    `original` must already have the redaction boxes painted on it.
+    """
     original, is_mono = original.reduce(_STEP), copy.mode == "1"
     copy = (copy.convert("L") if is_mono else copy).reduce(_STEP)
     ink = _ink(original)
@@ -29,7 +33,8 @@ def losses(original: Image.Image, copy: Image.Image) -> Iterator[tuple[str, Plac
     copy = _brightest(copy)
     black = ImageChops.darker(below(copy, _DARK), at_least(ImageChops.subtract(_brightest(original), copy), _DARKENED))
     black = solid(at_least(black.reduce(2), 255), 1).reduce(_CELL // 2)
-    # Letters on a ground that was dark already. The edge of a black area counts as ink, so only its inside is judged.
+    # Find letters lost on a background that was dark already. The edge of a black area counts as ink, so only its
+    # inside is judged.
     drowned = ImageChops.darker(narrowed(below(copy.reduce(_CELL), 1), 1), at_least(ink.reduce(_CELL), CONTRAST // 2))
     black = ImageChops.lighter(black, drowned)
     for place, _ in patches(at_least(ImageChops.lighter(lost, black).filter(_NEAR), 255 * _SPECK), 2):
@@ -38,7 +43,9 @@ def losses(original: Image.Image, copy: Image.Image) -> Iterator[tuple[str, Plac
 
 
 def is_blank(page: Image.Image, place: Place, black: Sequence[Place] = (), sliver: float = 0.005) -> bool:
-    """Whether the place shows no ink beside the `black` rectangles, but for this share of it."""
+    """Return whether the rectangle `place` has no ink outside the `black` rectangles, tolerating the
+    fraction `sliver`.
+    """
     part = page.crop(place).convert("L")
     rest = Image.new("L", part.size, 255)
     for left, top, right, bottom in black:
@@ -49,7 +56,10 @@ def is_blank(page: Image.Image, place: Place, black: Sequence[Place] = (), slive
 
 
 def _ink(picture: Image.Image) -> Image.Image:
-    """How much darker than its surroundings each dot is, in any colour. The ground of light letters counts too."""
+    """Return an image of how much darker each pixel is than its surroundings, in any colour channel.
+
+    The background around light letters counts too.
+    """
     return _brightest(ImageChops.subtract(picture.filter(_GROUND), picture))
 
 

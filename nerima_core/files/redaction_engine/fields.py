@@ -1,4 +1,4 @@
-"""The fields of forms and tables: the value beside a label, and the column under a heading."""
+"""Finds personal data in forms and tables by its label: the value beside a label, and the column under a heading."""
 
 import re
 from collections.abc import Iterator
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from nerima_core.files.redaction_engine.layout import Cell, Layout, Passage
 from nerima_core.files.redaction_engine.patterns import ID_LABEL
 
-# By the value of `suggestions.SuggestionKind`.
+# Label patterns, keyed by the value of `suggestions.SuggestionKind`.
 _LABELS = {
     "name": ".{0,8}(?:氏名|名前|[者人童徒主]名)(?:カナ|かな|フリガナ|ふりがな)?|[フふ][リり][ガがカ][ナな]|カナ|"
     "(?:よみ|読み|ヨミ)(?:がな|ガナ|方)?|旧姓|通称名?|.{0,4}名義人?|署名|世帯主|筆頭者|保護者|差出人|From",
@@ -24,7 +24,9 @@ _GAP = 6  # em between two rows of a table, at most
 
 
 def values(layout: Layout) -> Iterator[tuple[str, Passage, int]]:
-    """The kind of each value, its cell's text, and where it begins in that."""
+    """Yield (kind, passage, start offset) for each value on the page with a label such as 氏名 (name) or 住所
+    (address).
+    """
     wrapped = {one.cells[0]: one for one in layout.passages if len(one.cells) > 1 and layout.is_ruled(one.cells[0], 3)}
     for cell, passage in layout.alone.items():
         if label := _LABEL.fullmatch(_squeezed(layout, cell)):
@@ -38,7 +40,7 @@ def values(layout: Layout) -> Iterator[tuple[str, Passage, int]]:
 
 
 def is_label(text: str) -> bool:
-    """Whether it names a field, whatever that holds."""
+    """Return whether the text is the label of a form field or a table column, whether or not of personal data."""
     return bool(_LABEL.fullmatch(text) or _HEADING.fullmatch(text))
 
 
@@ -58,7 +60,10 @@ def _cells_of(layout: Layout, label: Cell) -> Iterator[Cell]:
 
 
 def _beside(label: Cell) -> list[Cell]:
-    """Handwriting stands a little below its label's line."""
+    """Return the first cell to the right of the label and slightly below its line, as a list of at most one.
+
+    Handwriting often sits a little below its label.
+    """
     lower = (
         one for one in label.below if one.box.left > label.box.right and one.box.top < label.box.bottom + label.em / 2
     )

@@ -1,4 +1,4 @@
-"""What a PDF page holds and its picture does not show. For use inside the limited process only."""
+"""Finds what a PDF page contains but its rendered image does not show. Use it only in the resource-limited process."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -20,16 +20,16 @@ from nerima_core.files.redaction_engine.sources import PdfSource
 from nerima_core.printing.uploads.annotations import with_inherited
 from nerima_core.printing.uploads.layers import Layers
 
-Found = tuple[str, Box, str]  # the kind, the place, and the text where it can be had
+Found = tuple[str, Box, str]  # the kind, the box, and the text if it is known
 _WITH_SUBSTITUTE = re.compile(rb"(?i)mincho|gothic|meiryo|#|arial|helvetica|times|century|courier|symbol|zapf")
 _WINGDINGS = dict(zip(b"\x6c\x6e\x6f\x9f\xa8\xfb\xfc\xfd\xfe", "●■□・□✗✓☒☑", strict=True))
 _TICKED = "☑"
 _SYMBOLIC = 4  # a font descriptor's flag
-_MOST_GLYPHS = 10  # runs on a page; more are told as one
+_MOST_GLYPHS = 10  # runs per page; more are reported as one
 
 
 class _Painting(Painting):
-    """Sorts out the marks on hidden layers, those of each annotation, and letters in fonts that the file lacks."""
+    """A parsed PDF page that also collects the marks on hidden layers, of each annotation, and in unembedded fonts."""
 
     def __init__(self, pdf: pikepdf.Pdf, fonts: dict[object, Font]) -> None:
         super().__init__(pdf, fonts)
@@ -40,7 +40,10 @@ class _Painting(Painting):
         self._is_off = Layers(pdf).hides
 
     def is_read(self, annotation: pikepdf.Object) -> bool:
-        """A pop-up repeats its note, and a link's text is its tooltip."""
+        """Return whether to parse the annotation, which is so for all but pop-ups and links.
+
+        A pop-up repeats its note, and a link's text is only its tooltip.
+        """
         return annotation.get("/Subtype") not in ("/Popup", "/Link")
 
     def _annotation(self, annotation: pikepdf.Object) -> None:
@@ -70,18 +73,24 @@ class _Painting(Painting):
 
 
 class Undrawn:
-    """Of one file. A page is parsed only where the file gives cause."""
+    """Finds the content of one PDF that its rendered pages do not show, such as attachments and hidden layers.
+
+    A page is parsed only if it has annotations, or the file has layers or unembedded fonts.
+    """
 
     def __init__(self, source: PdfSource) -> None:
         self._source, self._fonts = source, dict[object, Font]()
 
     def attachments(self, number: int) -> Iterator[Found]:
-        """Those of the whole file, placed on this page."""
+        """Yield a finding for each file attached to the PDF, located on the whole of page `number`."""
         for name, attached in self._source.pdf.attachments.items():
             yield "attachment", Box(0, 0, *self._source.size(number)), attached.filename or name
 
     def on_page(self, number: int, picture: Image.Image) -> list[Found]:
-        """`picture` is the page as it was drawn, without marks and turn."""
+        """Return the content of page `number` that its rendered image does not show.
+
+        `picture` is that image, before redaction and rotation.
+        """
         page = self._source.pages[number - 1]
         try:
             return list(self._found(number, picture)) if self._gives_cause or "/Annots" in page.obj else []
@@ -114,9 +123,10 @@ class Undrawn:
             letters = (one for mark in marks for one in mark.pieces if one.text and rectangle.shared(one.box) > 0.5)
             drawn = iter(folded("".join(one.text for one in letters if has_ink(one.box))))
             kind, text = annotation_content(annotation)
-            if text == _TICKED and has_ink(rectangle, margin=0.25):  # any sign will do, but not the frame
+            # any symbol counts as a tick, but the frame does not
+            if text == _TICKED and has_ink(rectangle, margin=0.25):
                 continue
-            # In this order, with anything between: a field may format its value.
+            # The letters must be drawn in order, with gaps allowed, because a field may format its value.
             if kind == "attachment" or not all(letter in drawn for letter in folded(text)):
                 yield kind, placed(rectangle), text
                 painting.hidden = [mark for mark in painting.hidden if mark not in marks]
@@ -136,7 +146,7 @@ class Undrawn:
 
 
 def annotation_content(annotation: pikepdf.Object) -> tuple[str, str]:
-    """Its kind, and the text that it holds."""
+    """Return the kind of a PDF annotation ("attachment", "note" or "field") and its text."""
     if (file := annotation.get("/FS")) is not None:
         return "attachment", str(file.get("/UF", file.get("/F", "")) if objects.is_dictionary(file) else file)
     if annotation.get("/Subtype") != "/Widget":
@@ -144,7 +154,7 @@ def annotation_content(annotation: pikepdf.Object) -> tuple[str, str]:
     field = with_inherited(annotation)
     labels = {str(one[0]): str(one[1]) for one in objects.children(field.get("/Opt")) if isinstance(one, pikepdf.Array)}
     value = field.get("/V")
-    if isinstance(value, pikepdf.Name):  # of a group's buttons, each has its own state
+    if isinstance(value, pikepdf.Name):  # each button of a group has its own state
         return "field", _TICKED * (value != "/Off" and field.get("/AS", value) == value)
     values = map(_text, objects.children(value) if isinstance(value, pikepdf.Array) else [value])
     return "field", " ".join(labels.get(one, one) for one in values)
@@ -157,7 +167,10 @@ def _text(value: object) -> str:
 
 
 def _cid_font(font: pikepdf.Object) -> pikepdf.Object:
-    """Or the simple font itself. In the ordering "Identity" a code names a glyph of the font file, not a character."""
+    """Return a composite font's descendant CID font, or a simple font itself.
+
+    In a CID font with the ordering "Identity", a code names a glyph of the font file, not a character.
+    """
     return (objects.children(font.get("/DescendantFonts")) or [font])[0]
 
 
@@ -167,14 +180,14 @@ def _is_unembedded(font: pikepdf.Object) -> bool:
 
 
 def _is_pictorial(font: pikepdf.Object) -> bool:
-    """Whether a substitute would draw other signs for its codes."""
+    """Return whether the font is a symbol font, for whose codes a substitute font would draw other characters."""
     name = font.get("/BaseFont", pikepdf.Name.Unnamed).unparse()
     flags = int(font.get("/FontDescriptor", pikepdf.Dictionary()).get("/Flags", 0))
     return b"dings" in name or (bool(flags & _SYMBOLIC) and not _WITH_SUBSTITUTE.search(name))
 
 
 def _meaning(font: pikepdf.Object, letter: str) -> str:
-    """〓 where it is not known."""
+    """Return the character that `letter` represents in this font, decoding Wingdings, or 〓 if that is unknown."""
     if re.search(rb"Wingdings(?!\W?(#20)?\d)", font.get("/BaseFont", pikepdf.Name.Unnamed).unparse()):
         return letter if letter in _WINGDINGS.values() else _WINGDINGS.get(ord(letter[0]) & 0xFF, "〓")
     return "〓" if _is_pictorial(font) or letter == UNKNOWN else letter

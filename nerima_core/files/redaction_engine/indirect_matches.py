@@ -1,4 +1,4 @@
-"""What gives a withheld word away in other letters: half a name, its sound, another spelling of a number."""
+"""Finds indirect mentions of a withheld word: half of a name, its reading, or another spelling of a number."""
 
 import re
 import unicodedata
@@ -17,16 +17,20 @@ _ROMAJI = r"\b(?!(?:to|re|no|date|name)\b)(?:[b-dfghjkmnprstwyz]{0,3}[aiueoōū�
 _IN_ROMAJI = re.compile(f"{_ROMAJI}(?:[ .]{_ROMAJI})?", re.IGNORECASE)
 _IN_KATAKANA = re.compile(f"[{KATAKANA}]{{2,}}(?:[ ・][{KATAKANA}]{{2,}})?|[{KATAKANA}](?: [{KATAKANA}]\\b)+")
 _IN_HIRAGANA = re.compile(f"[{HIRAGANA}]{{2}} ?(?:さん|さま|ちゃん|くん|様|君)|[{HIRAGANA}] [{HIRAGANA}]")
-_KANA_AS_NAME = re.compile(  # before a title, or as who acts
+_KANA_AS_NAME = re.compile(  # before a title, or as the actor of a sentence
     f"(?<![{KATAKANA}])[{KATAKANA}]{{2,}}(?=より|から)|(?:(?<![{HIRAGANA}{KANJI}])|(?<=の))"
     f"(?:[{HIRAGANA}]{{2,6}}(?=先生|氏|殿)|[{HIRAGANA}]{{3,6}}?(?=[はが]|より|から))"
 )
-_SHORT_ENTRY = 10  # characters; in a longer text 南 or 金 by itself is rather a word
+_SHORT_ENTRY = 10  # characters; in a longer text, a lone 南 or 金 is more likely an ordinary word
 _NUMBER = re.compile(rf"[{NUMERAL}](?:[-ー()]?[{NUMERAL}]){{6,}}")
 
 
 class Mentions:
-    """Of the withheld `words`, whose marks know the readings `kana`. What fits the requester's `own` is none."""
+    """Finds indirect mentions of the withheld `words`, such as half of a name or its reading in kana or romaji.
+
+    `kana` are the readings recorded with the redactions. `own` is the requester's own data, whose matches are not
+    mentions.
+    """
 
     def __init__(self, words: Collection[str], kana: Collection[str] = (), own: Collection[str] = ()) -> None:
         self._lexicon = lexicon = Lexicon()
@@ -59,7 +63,7 @@ class Mentions:
         self._latin = re.compile(re.sub(f"(?<=[{KATAKANA}])[ウオ]", r"\g<0>?", self._sound.pattern))
 
     def on(self, layout: Layout) -> list[Hit]:
-        """With or without a box over them."""
+        """Return the indirect mentions of the withheld words on a page, whether or not a redaction box covers them."""
         passages = layout.passages if self._names or self._values or self._homes else ()
         found = {one.at(*span) for one in passages for span in (*self._respelt(one.text), *self._named(one.text))}
         if parts := [one for one in self._wanted if layout.alphabet.issuperset(comparable(one))]:
@@ -72,7 +76,10 @@ class Mentions:
         return [hit_at(layout.page, places) for places in sorted(found)]
 
     def _names_in(self, word: str) -> Iterator[str]:
-        """The word itself if it can be a name, and those that a box took in with a title or a whole row."""
+        """Yield the personal names in a withheld text.
+
+        That is the text itself if it can be a name, and any name that was redacted along with a title or a whole row.
+        """
         lexicon = self._lexicon
         taken = {at for span in addresses.addresses(word, lexicon) for at in range(*span)}
         spans = [(a, b) for a, b in names.names(word, lexicon) if a not in taken]
@@ -87,7 +94,10 @@ class Mentions:
                 yield letter
 
     def _parts(self, passage: Passage, parts: Collection[str]) -> Iterator[tuple[int, ...]]:
-        """Half of somebody else's full name is a mention only if it was withheld by itself."""
+        """Yield the character indexes of each place in the passage where one of `parts` is used as a name.
+
+        Half of somebody else's full name counts only if that half was withheld by itself.
+        """
         breaks = {passage.offsets.get(cell.places[0], 0) for cell in passage.cells}
         spans = [
             span
@@ -104,11 +114,15 @@ class Mentions:
         if near := [one for one in self._homes if one[0] in text]:
             for span, home in self._addresses(text):
                 is_own = any(one[: len(home)] == home for one in self._own_homes)
-                if not is_own and any(one[: len(home)] == home[: len(one)] for one in near):  # either may lack the room
+                # either may lack the room number
+                if not is_own and any(one[: len(home)] == home[: len(one)] for one in near):
                     yield span
 
     def _addresses(self, text: str) -> Iterator[tuple[Span, tuple[str, ...]]]:
-        """Each with the end of its town's name and its numbers. A whole 丁目 is nobody's home."""
+        """Yield (span, key) for each address in the text. The key is the end of the town's name, then its numbers.
+
+        An address that names only a district (丁目) is nobody's home, and is skipped.
+        """
         for start, end in addresses.addresses(text, self._lexicon):
             plain = addresses.plain(text[start:end].replace(" ", ""))
             if house := re.search(r"(\D{1,2})(\d+-\d.*|\d{3}.*)", plain):
@@ -121,9 +135,9 @@ class Mentions:
         spans = [one.span() for one in _IN_KATAKANA.finditer(text) if self._is_one(one[0])]
         sure = [(0, len(text)), *(one.span() for one in _KANA_AS_NAME.finditer(text))]  # or alone in its cell
         sure = [(a, b) for a, b in sure if b - a > 1 and self._is_one(text[a:b])]
-        if not (spans or sure or _IN_HIRAGANA.search(text)):  # spares most passages the dictionary
+        if not (spans or sure or _IN_HIRAGANA.search(text)):  # avoids a dictionary lookup for most passages
             return
-        # What is also an ordinary word, as モリ is, needs its sentence to make it a name.
+        # A name that is also an ordinary word, such as モリ, counts only if its sentence uses it as a name.
         spans = [(a, b) for a, b in spans if self._lexicon.kinds(text[a:b]) <= {*NAMES, PLACE}]
         spans += [*sure, *names.names(text, self._lexicon)]
         for start, end in spans:
@@ -136,14 +150,17 @@ class Mentions:
 
 
 def _own_parts(name: str, lexicon: Lexicon) -> list[str]:
-    """As they were typed; without a space, as the dictionary parts them."""
+    """Return the normalized name and its parts, split at its spaces or, if it has none, by the dictionary."""
     typed = [folded(part) for part in name.split()]
     likely = name_parts.cuts(typed[0], lexicon)[0] if len(typed) == 1 else []
     return [folded(name), *typed, *(part for cut in likely for part in cut)]
 
 
 def _first_piece(layout: Layout, places: tuple[int, ...]) -> str:
-    """What of a word stands in one cell: 佐 of a 佐藤 that is spaced widely, or runs over a line or a page."""
+    """Return the part of a matched word that lies in its first cell.
+
+    An example is 佐 of a 佐藤 that is spaced widely, or that runs over a line or a page.
+    """
     return folded("".join(layout.page.characters[at].text for at in places if at in layout.cell_at[places[0]].places))
 
 
@@ -152,7 +169,7 @@ def _is_inside(span: Span, others: Iterable[Span]) -> bool:
 
 
 def _values(text: str) -> Iterator[tuple[Span, object]]:
-    """The days and the long numbers, each in one form."""
+    """Yield (span, normalized value) for each date and each long number, such as a phone number, in the text."""
     for date in DATE.finditer(text):
         if not date[0].endswith("月"):
             yield date.span(), (patterns.year_of(date), *map(int, re.findall(r"\d+", in_figures(date[0]))[-2:]))
@@ -165,7 +182,10 @@ def _sound(kana: str) -> str:
 
 
 def _latin_sounds(romaji: str) -> Iterator[str]:
-    """Also from a passport's OHNO and HOMMA. The n of Kenichi is ン, and that of Kunio is not."""
+    """Yield the possible katakana readings of a name in romaji, including passport spellings such as OHNO and HOMMA.
+
+    Each n is tried both ways, because that of Kenichi is ン and that of Kunio is not.
+    """
     plain = re.sub("(?<=o)h(?![aiueo])|[^a-z. ]", "", unicodedata.normalize("NFD", romaji.lower()))
     plain = re.sub("m(?=[bmp])|n(?=n)", "n ", plain)
     for one in (plain, *(f"{plain[: n.end()]} {plain[n.end() :]}" for n in re.finditer("n", plain))):

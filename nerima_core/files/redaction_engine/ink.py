@@ -1,6 +1,6 @@
-"""Ink that no read character accounts for: seals, signatures, missed lines. Imported inside the limited process only.
+"""Finds the ink on a scanned page that the OCR did not read: seals, signatures and missed lines.
 
-Lengths are dots at 200 dpi, where a letter of 10 points has 28.
+Import it only inside the resource-limited subprocess. Lengths are pixels at 200 dpi, where a 10-point letter is 28.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -12,20 +12,20 @@ from cv2.typing import MatLike
 
 from nerima_core.files.redaction_engine.geometry import Box, bounding_box
 
-_STROKE = 15  # what is broader is ground: shading, a black bar, a punched hole
-_CONTRAST = 36  # of 255, from that ground
-_CELL = 45, 151  # height and width of a shaded area, at least
-_STRAIGHT, _RULE = 61, 101  # longer than a stroke of writing, and than a row of strokes across a seal
+_STROKE = 15  # dark areas wider than this are background: shading, a black bar, a punched hole
+_CONTRAST = 36  # how much darker than the background ink must be, out of 255
+_CELL = 45, 151  # minimum height and width of a shaded area
+_STRAIGHT, _RULE = 61, 101  # longer than a pen stroke; longer than a row of strokes across a seal
 _SPECK = 9  # a smaller piece is dust, and a narrower one a dash
 _RIM = 5  # the width of an outline
-_WRITTEN = 45  # dots of ink inside the outlines of a place
-_REACH = 20  # between the pieces of one place
+_WRITTEN = 45  # minimum ink pixels inside a region's outlines for it to count as writing
+_REACH = 20  # pieces closer than this belong to one region
 _SMALLEST_SEAL, _LARGEST_SEAL = 42, 260
 _MARGIN = 4
 
 
 class _Piece(NamedTuple):
-    """Connected ink. `dots` is its mask, for the part `at` of the page."""
+    """A connected patch of ink. `dots` is its pixel mask, and `at` the slices of the page that the mask covers."""
 
     box: Box
     at: tuple[slice, slice]
@@ -33,26 +33,27 @@ class _Piece(NamedTuple):
 
 
 class Ink:
-    """Of a grey page, without its rules and shading."""
+    """The ink of a greyscale page image, without ruled lines and shading."""
 
     def __init__(self, page: MatLike) -> None:
-        soft = cv2.GaussianBlur(page, (0, 0), 1.1)  # a screen of dots becomes grey
+        soft = cv2.GaussianBlur(page, (0, 0), 1.1)  # blurs halftone dots into an even grey
         depth = cv2.morphologyEx(soft, cv2.MORPH_BLACKHAT, _square(_STROKE))
-        # A coarse screen stays uneven, and does so all over a cell.
+        # A coarse halftone stays uneven over a whole table cell, so the threshold is raised there.
         grain = cv2.morphologyEx(cv2.dilate(depth, _square(_SPECK)), cv2.MORPH_OPEN, np.ones(_CELL, np.uint8))
         ink = (depth > _CONTRAST + np.minimum(grain, _CONTRAST)).astype(np.uint8)
-        # Closing puts back the strokes that cross a rule.
+        # Morphological closing restores the strokes that cross a ruled line.
         closed = cv2.morphologyEx(cv2.subtract(ink, _rules(ink)), cv2.MORPH_CLOSE, _square(_STROKE))
         self._ink = cv2.bitwise_and(ink, closed)
         self._pieces = list(_pieces(self._ink))
-        # A square seal's frame is taken for rules, and a round one that touches a rule is one piece with the table.
+        # Search with and without ruled lines: a square seal's frame is removed as lines, and a round seal that touches
+        # a line is connected to the table.
         self._seals = {one.box for one in (*_pieces(ink), *self._pieces) if self._is_seal(one)}
 
     def unread(self, characters: Sequence[Box], certain: Sequence[Box]) -> list[Box]:
-        """The places with writing beside these characters, some of which are `certain`.
+        """Return the regions with writing that the recognised `characters` do not cover.
 
-        The OCR also takes a seal or a flourish for a letter. So what is as large as a seal counts as read only in a
-        heading, beside letters of its size.
+        `certain` are the characters read with high confidence. The OCR may mistake a seal or a flourish for a letter,
+        so seal-sized ink counts as read only in a heading, beside letters of similar size.
         """
         covered = np.zeros_like(self._ink)
         for box in characters:
@@ -72,7 +73,10 @@ class Ink:
         ]
 
     def _is_in_heading(self, box: Box, characters: Sequence[Box]) -> bool:
-        """By the ink of the characters beside it: their boxes swell in a line that has a seal."""
+        """Return whether the box is a letter of a heading, with characters of similar size beside it.
+
+        Sizes are measured by the ink, because the OCR's boxes grow in a line that has a seal.
+        """
         size, (x, y) = min(box.width, box.height), box.middle
         line = (
             Box(box.left - 2 * size, y, box.right + 2 * size, y),
@@ -84,13 +88,13 @@ class Ink:
         return len(beside) < len(near) and max(sizes, default=0) > 0.75 * size
 
     def _inside(self, piece: _Piece) -> int:
-        """How much ink lies within its outline: none in ○, □, an arc or a frame's corner."""
+        """Count the ink pixels inside the piece's outline. There are none in ○, □, an arc or a frame's corner."""
         is_large = max(piece.box.width, piece.box.height) > _STRAIGHT  # a frame may be bold
         hull, rim = _outline(piece, cv2.FILLED), _outline(piece, 2 * (_SPECK if is_large else _RIM))
         return cv2.countNonZero(cv2.bitwise_and(self._ink[piece.at], cv2.subtract(hull, rim)))
 
     def _is_seal(self, piece: _Piece) -> bool:
-        """A ring or a square with something in it."""
+        """Return whether the piece looks like a seal: a ring or square of a seal's size with ink inside."""
         short, long = sorted((piece.box.width, piece.box.height))
         if not _SMALLEST_SEAL <= short <= long <= min(_LARGEST_SEAL, 1.4 * short):
             return False
@@ -100,7 +104,7 @@ class Ink:
 
 
 def _rules(ink: MatLike) -> MatLike:
-    """Level and upright lines, skewed by up to three degrees."""
+    """Return a mask of the long horizontal and vertical lines, allowing for a skew of up to three degrees."""
     found = np.zeros_like(ink)
     for along, across in (((1, _STRAIGHT), (3, 1)), ((_STRAIGHT, 1), (1, 3))):
         thick = cv2.dilate(ink, np.ones(across, np.uint8))
@@ -128,13 +132,13 @@ def _part(box: Box) -> tuple[slice, slice]:
 
 
 def _outline(piece: _Piece, width: int) -> MatLike:
-    """Its convex hull, as a mask."""
+    """Return the piece's convex hull as a mask, drawn with this line width or `cv2.FILLED`."""
     hull = cv2.convexHull(cv2.findNonZero(piece.dots))
     return cv2.drawContours(np.zeros_like(piece.dots), [hull], 0, (1,), width)
 
 
 def _is_shape(piece: _Piece) -> bool:
-    """No straight line, no blot, and no small cross, as where dashed rules meet."""
+    """Return whether the piece could be writing: not a straight line, a blot, or a small cross of dashed lines."""
     dots = cv2.findNonZero(piece.dots)
     across = 2 * cv2.minEnclosingCircle(dots)[1]
     edges, _ = cv2.findContours(piece.dots, cv2.RETR_LIST, cv2.CHAIN_APPROX_SIMPLE)
@@ -144,7 +148,7 @@ def _is_shape(piece: _Piece) -> bool:
 
 
 def _joined(boxes: Iterable[Box]) -> list[Box]:
-    """Those within reach of each other as one."""
+    """Merge the boxes that lie close to each other into their bounding boxes."""
     places: list[Box] = []
     for box in boxes:
         while near := [one for one in places if one.meets(box.grown(_REACH))]:

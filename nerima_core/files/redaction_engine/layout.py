@@ -1,7 +1,8 @@
-"""How the characters of a page hang together: cells, rows, and passages that run on over wrapped lines.
+"""Groups the characters of a page into cells, rows, and passages that continue over wrapped lines.
 
-Cells are measured in a frame in which their text runs to the right and the next line lies below. So vertical writing,
-turned pages and skewed scans need no rules of their own.
+A character's "place" is its index in the page's character list. Cells are measured in a rotated frame in which their
+text runs to the right and the next line lies below. So vertical writing, rotated pages and skewed scans need no special
+cases.
 """
 
 import re
@@ -18,42 +19,46 @@ from nerima_core.files.redaction_engine.geometry import Box, Size, bounding_box,
 from nerima_core.files.redaction_engine.patterns import HIRAGANA, KANJI, KATAKANA
 
 KANA = KATAKANA + HIRAGANA
-EDGE = 3  # cells at each end of a page, of which one may run over: the others are its number and heading
+EDGE = 3  # cells at each end of a page whose text may cross the page break; some will be the page number or a header
 _SPACED = re.compile(rf"(?<![{KANJI}{KATAKANA}])[{KANJI}{KANA}](?: [{KANJI}{KANA}]){{2,}}")
 _SPREAD = 5  # em between two letters of a spaced word, at most
 _APART = 1.6  # em between two cells; a full-width space stays inside one
 _NEXT_LINE = 2.6  # em from a line to the next, at most
 _PROSE = 18  # characters: a shorter line is a value in a table
-_LONGEST = 8000  # characters of a passage; the dictionary takes no more at once
+_LONGEST = 8000  # maximum characters in a passage; the dictionary's tokenizer limits its input
 
 
 @dataclass(eq=False)
 class Cell:
-    """Characters that stand together on one line: their places in the page's list, and their boxes in the frame."""
+    """A run of adjacent characters on one line.
+
+    `places` are their indexes in the page's character list. `boxes` are rotated so that the text runs to the right.
+    """
 
     places: list[int]
     boxes: list[Box]
-    turn: int  # from the page to the frame
-    row: list[Cell] = field(default_factory=list, repr=False)  # from left to right, with itself
+    turn: int  # clockwise degrees from the page to the frame
+    # the cells of its row from left to right, including this one
+    row: list[Cell] = field(default_factory=list, repr=False)
     below: list[Cell] = field(default_factory=list, repr=False)  # the next row
 
     @cached_property
     def box(self) -> Box:
-        """Around all of it."""
+        """The bounding box of the cell's characters."""
         return bounding_box(self.boxes)
 
     @cached_property
     def em(self) -> float:
-        """The size of its characters."""
+        """The cell's font size, taken as the median height of its characters."""
         return max(1.0, median(box.height for box in self.boxes))
 
     def next_lines(self) -> Iterator[list[Cell]]:
-        """The rows below in which its text may go on."""
+        """Yield the rows below that are close enough to continue the cell's text."""
         reach = self.box.middle[1] + _NEXT_LINE * self.em
         return takewhile(lambda row: row[0].box.middle[1] <= reach, self.rows_below())
 
     def rows_below(self) -> Iterator[list[Cell]]:
-        """From the next one down."""
+        """Yield every row below the cell, nearest first."""
         row = self.below
         while row:
             yield row
@@ -62,29 +67,32 @@ class Cell:
 
 @dataclass(frozen=True)
 class Passage:
-    """The folded text of one cell or of wrapped ones, with a space at each gap, and the places behind each letter."""
+    """The normalized text of one or more cells, with a space at each gap.
+
+    `places` gives, for each letter of `text`, the indexes of the page's characters that it came from.
+    """
 
     text: str
     places: Sequence[tuple[int, ...]]
     cells: Sequence[Cell]
 
     def at(self, start: int, end: int) -> tuple[int, ...]:
-        """The places of the characters of `text[start:end]`."""
+        """Return the indexes in the page's character list of the characters of `text[start:end]`."""
         return tuple(dict.fromkeys(place for letter in self.places[start:end] for place in letter))
 
     @cached_property
     def comparable(self) -> str:
-        """The text as it is searched."""
+        """The passage's text with letter case and kana normalized, for searching."""
         return comparable(self.text)
 
     @cached_property
     def offsets(self) -> dict[int, int]:
-        """The reverse: where in `text` the character at a place is."""
+        """A dict from a character's index in the page to its offset in `text`."""
         return {place: offset for offset, letter in enumerate(self.places) for place in letter}
 
 
 class Layout:
-    """Of one page. `tails` are the last lines of the page before it, `heads` the first of the next."""
+    """The text layout of one page. `tails` are the previous page's last lines, and `heads` the next page's first."""
 
     def __init__(self, page: PageText, tails: Sequence[str] = (), heads: Sequence[str] = ()) -> None:
         self.page, self._tails, self._heads = page, tails, heads
@@ -93,17 +101,17 @@ class Layout:
 
     @cached_property
     def cells(self) -> list[Cell]:
-        """In reading order."""
+        """The page's cells (runs of adjacent characters) in reading order."""
         return cells_of(self.page)
 
     @cached_property
     def cell_at(self) -> dict[int, Cell]:
-        """By the place of a character."""
+        """A dict from a character's index in the page to the cell that contains it."""
         return {place: cell for cell in self.cells for place in cell.places}
 
     @cached_property
     def ruby(self) -> set[Cell]:
-        """Small kana close over a line. The text runs on past them."""
+        """The cells that are ruby (ふりがな): small kana just above a line. Running text skips them."""
         return {
             cell
             for cell in self.cells
@@ -113,21 +121,25 @@ class Layout:
 
     @cached_property
     def whole(self) -> Passage:
-        """The page as one text, without its ruby."""
+        """The whole page as one passage, without its ruby (ふりがな)."""
         return self.passage([cell for cell in self.cells if cell not in self.ruby])
 
     @cached_property
     def overleaf(self) -> list[Passage]:
-        """Its first and last cells, each joined to a line of the other page, whose letters have no places."""
+        """Passages that join the page's first and last cells to lines of the previous and next page.
+
+        The letters from the other page have no entries in `places`.
+        """
         own = [self.alone[cell] for cell in self.cells if cell.turn == self.cells[0].turn]
         joins = (*product(self._tails, own[:EDGE], [""]), *product([""], own[-EDGE:], self._heads))
         return [Passage(a + one.text + b, [*[()] * len(a), *one.places], one.cells) for a, one, b in joins]
 
     @cached_property
     def upright(self) -> list[Passage]:
-        """Letters that stand apart, read at right angles to the lines: their places do not tell which way they run.
+        """Passages made by reading widely spaced letters at right angles to the page's lines.
 
-        With them are the words that do run so, since a name's other half may be such a letter.
+        The positions of such letters do not show which way they run. Words that do run crosswise are included, since
+        the other half of a name may be such a letter.
         """
         main = self.cells[0].turn if self.cells else 0
         loose = [
@@ -140,14 +152,17 @@ class Layout:
         ]
         return [
             self.passage(cells)
-            for turn in ((0, 180) if main == 270 else ((main + 270) % 360,))  # vertical, or a page on its side
+            # 270 is vertical writing, or a page on its side
+            for turn in ((0, 180) if main == 270 else ((main + 270) % 360,))
             for row in _rows([Cell([at], [turned(box, Size(0, 0), turn)], turn) for at, box in loose], self.page)
             for cells in _stretches(row)
         ]
 
     @cached_property
     def spread(self) -> list[Passage]:
-        """The spaced words along the lines, closed up, each with the letters that touch it."""
+        """Passages for the letter-spaced words along the lines, with the spaces removed and adjoining
+        letters included.
+        """
         found = []
         for cells in (some for cell in self.cells if cell is cell.row[0] for some in _stretches(cell.row)):
             line = Cell([at for one in cells for at in one.places], [box for one in cells for box in one.boxes], 0)
@@ -159,7 +174,7 @@ class Layout:
         return found
 
     def lines_of(self, places: Sequence[int]) -> list[Cell]:
-        """The straight lines of a word, whichever cells its letters were put in."""
+        """Group the characters of a word into one new Cell for each line, ignoring the cells that they belong to."""
         boxes = [self.page.characters[place].box for place in places]
         is_upright = any(len(places) > 1 and set(places) <= one.offsets.keys() for one in self.upright)
         turn = _turn(boxes[0], boxes[-1]) if is_upright else self.cell_at[places[0]].turn
@@ -173,12 +188,12 @@ class Layout:
 
     @cached_property
     def alone(self) -> dict[Cell, Passage]:
-        """Each cell by itself."""
+        """A dict from each cell to a passage of that cell alone."""
         return {cell: self.passage([cell]) for cell in self.cells}
 
     @cached_property
     def passages(self) -> list[Passage]:
-        """Every cell once, joined with those that seem to continue it."""
+        """The page's passages: each cell appears once, joined with the cells that seem to continue it."""
         passages, taken = [], set[Cell]()
         for cell in self.cells:
             if cell in taken:
@@ -192,7 +207,7 @@ class Layout:
         return passages
 
     def passage(self, cells: Sequence[Cell], *, has_every_gap: bool = False) -> Passage:
-        """These cells as one text."""
+        """Join the cells into one Passage. With `has_every_gap`, evenly spread letters get spaces between them too."""
         letters: list[str] = []
         places: list[tuple[int, ...]] = []
         for cell in cells:
@@ -210,27 +225,32 @@ class Layout:
         return Passage("".join(letters), places, cells)
 
     def _spaces(self, cell: Cell, has_every_gap: bool) -> list[bool]:
-        """Whether a space stands before each character; letters that are spread evenly have none."""
+        """Return, for each character of the cell, whether a space precedes it.
+
+        Evenly spread letters get no spaces unless `has_every_gap` is set.
+        """
         gaps = [(after.left - before.right) / cell.em for before, after in pairwise(cell.boxes)]
         usual = median_low(gaps) if len(gaps) > 1 and not has_every_gap else 0.0
         return [False, *(gap - usual > (0.17 if self.page.how == "text" else 0.33) for gap in gaps)]
 
     def is_ruled(self, cell: Cell, reach: float) -> bool:
-        """Whether a rule stands within so many em after the cell's end, or with a negative reach before its start."""
+        """Return whether a ruled line lies within `reach` em after the cell, or before it if `reach` is negative."""
         x, y = self.page.characters[cell.places[-1 if reach > 0 else 0]].box.middle
         across, down = turned(Box(1, 0, 1, 0), Size(0, 0), -cell.turn).middle
         end = x + across * reach * cell.em, y + down * reach * cell.em
         return any(rule.parts((x, y), end) for rule in self.page.rules)
 
     def _continuation(self, cell: Cell) -> Cell | None:
-        """The cell under a line that fills its column."""
+        """Return the cell below in which this cell's text seems to continue after a line wrap, or None."""
         following, length = _under(cell, self.ruby), len(cell.places)
         if not following or cell in self.ruby or length < 2 or self.page.characters[cell.places[-1]].text == "。":
             return None
         is_prose = length >= _PROSE
-        if _is_parted(self.page, cell.places[0], following.places[0]):  # but for prose on ruled paper
+        # a ruled line ends the text, except for prose on lined paper
+        if _is_parted(self.page, cell.places[0], following.places[0]):
             return following if is_prose and len(cell.row) == len(following.row) == 1 else None
-        is_word = self.page.characters[following.places[0]].text.isascii()  # which is not broken
+        # a Latin word wraps as a whole, so the line may end early
+        is_word = self.page.characters[following.places[0]].text.isascii()
         if self.is_ruled(cell, 2.8 + is_word * min(6, following.box.width / cell.em)):
             return following
         is_next_record = len(following.row) >= max(2, len(cell.row))
@@ -240,7 +260,7 @@ class Layout:
 
 
 def in_reading_order(page: PageText) -> PageText:
-    """Row by row, with one `line` for each cell."""
+    """Return a copy of the page with its characters in reading order and one `line` number for each cell."""
     cells = enumerate(cells_of(page))
     return replace(
         page, characters=[page.characters[at]._replace(line=line) for line, cell in cells for at in cell.places]
@@ -248,7 +268,7 @@ def in_reading_order(page: PageText) -> PageText:
 
 
 def _stretches(row: Sequence[Cell]) -> Iterator[Sequence[Cell]]:
-    """The row, cut at gaps that are too wide for a spaced word."""
+    """Split the row at the gaps that are too wide to lie inside a letter-spaced word."""
     cuts = [at for at, (a, b) in enumerate(pairwise(row), 1) if b.box.left - a.box.right > _SPREAD * a.em]
     return (row[start:end] for start, end in pairwise([0, *cuts, len(row)]))
 
@@ -268,7 +288,7 @@ def _is_parted(page: PageText, one: int, other: int) -> bool:
 
 
 def _is_ruby(page: PageText, one: int, other: int) -> bool:
-    """Whether one of two neighbours is a kana of half the other's size, as beside a letter of an upright word."""
+    """Return whether one of two adjacent characters is ruby (ふりがな): a half-size kana beside a kanji."""
     small, large = page.characters[one], page.characters[other]
     if small.box.height > large.box.height:
         small, large = large, small
@@ -277,7 +297,7 @@ def _is_ruby(page: PageText, one: int, other: int) -> bool:
 
 
 def cells_of(page: PageText) -> list[Cell]:
-    """In reading order; first those that run in the page's main direction."""
+    """Group the page's characters into cells, in reading order. Cells in the page's main direction come first."""
     characters = page.characters
     runs = [list(run) for _, run in groupby(range(len(characters)), lambda place: characters[place].line)]
     turns = [_turn(characters[run[0]].box, characters[run[-1]].box) if len(run) > 1 else None for run in runs]
@@ -288,14 +308,15 @@ def cells_of(page: PageText) -> list[Cell]:
     crossing = [(run, turn) for run, turn in directed if turn != order[0]]
     for run, turn in zip(runs, turns, strict=True):
         own = order[0] if turn is None else turn
-        if turn is None and _in_line_with(page, run[0], crossing):  # 誠 under an upright 野口, unless a row is nearer
+        # A lone 誠 under a vertical 野口 is vertical too, unless a row is nearer.
+        if turn is None and _in_line_with(page, run[0], crossing):
             own = min(_in_line_with(page, run[0], directed))[1]
         by_turn[own].append(Cell(run, [turned(characters[place].box, Size(0, 0), own) for place in run], own))
     return [cell for turn in order for row in _rows(_levelled(by_turn[turn]), page) for cell in row]
 
 
 def _in_line_with(page: PageText, place: int, runs: Sequence[tuple[list[int], int]]) -> list[tuple[float, int]]:
-    """The distance and the turn of each of these runs that a single letter could begin or end."""
+    """Return (distance, rotation) for each run of text that the lone character at `place` could begin or end."""
     box = page.characters[place].box
     reach = box.grown(_APART * max(box.width, box.height))
     near = []
@@ -309,13 +330,13 @@ def _in_line_with(page: PageText, place: int, runs: Sequence[tuple[list[int], in
 
 
 def _turn(first: Box, last: Box) -> int:
-    """The turn after which a run goes to the right."""
+    """Return the clockwise rotation, in degrees, after which text from `first` to `last` runs to the right."""
     x, y = (end - start for start, end in zip(first.middle, last.middle, strict=True))
     return (0 if x >= 0 else 180) if abs(x) >= abs(y) else (270 if y > 0 else 90)
 
 
 def _levelled(runs: list[Cell]) -> list[Cell]:
-    """Without the skew of a scan."""
+    """Return copies of the cells with their boxes corrected for the skew of a scan."""
     ends = [(run.boxes[0].middle, run.boxes[-1].middle) for run in runs if run.box.width > 5 * run.em]
     slopes = [(y1 - y0) / (x1 - x0) for (x0, y0), (x1, y1) in ends if x1 > x0]
     slope = median(slopes) if slopes else 0.0
@@ -342,7 +363,7 @@ def _rows(runs: list[Cell], page: PageText) -> list[list[Cell]]:
 
 
 def _cells(runs: list[Cell], page: PageText) -> list[Cell]:
-    """The runs of one row, cut and joined by their gaps and the rules in those."""
+    """Regroup the characters of one row into cells, splitting at wide gaps, ruled lines and ruby (ふりがな)."""
     cells: list[Cell] = []
     for run in sorted(runs, key=lambda run: run.box.left):
         for place, box in zip(run.places, run.boxes, strict=True):

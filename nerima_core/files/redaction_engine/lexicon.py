@@ -1,4 +1,4 @@
-"""人名・地名の辞書: SudachiPy where it is installed. Without it, no word is known."""
+"""Looks up personal and place names in the SudachiPy dictionary. If that is not installed, no word is known."""
 
 import re
 from collections.abc import Callable
@@ -11,13 +11,13 @@ from nerima_core.files.redaction_engine.characters import comparable
 SURNAME, GIVEN, PERSON, PLACE = "姓", "名", "人名", "地名"
 NAMES = frozenset({SURNAME, GIVEN, PERSON})
 UNKNOWN, ACTION = "未知語", "サ変可能"
-# Takes from katakana what a compound changes: 沢 is サワ or ザワ, 鶴 is ツル, ヅル or ズル.
+# Removes the voicing that katakana readings gain in compounds: 沢 is サワ or ザワ, 鶴 is ツル, ヅル or ズル.
 UNVOICED = str.maketrans("ガギグゲゴザジズゼゾダヂヅデドバビブベボツ", "カキクケコサシスセソタシステトハヒフヘホス")
-_AT_ONCE = 10_000  # characters
+_AT_ONCE = 10_000  # characters passed to the tokenizer in one call
 
 
 class Word(NamedTuple):
-    """`kind` is one of the constants above, or the part of speech."""
+    """The span of a word in a text. `kind` is a constant such as `SURNAME` or `PLACE`, or else the part of speech."""
 
     start: int
     end: int
@@ -25,12 +25,12 @@ class Word(NamedTuple):
 
 
 def is_installed() -> bool:
-    """Whether SudachiPy and its dictionary are there."""
+    """Return whether SudachiPy and its dictionary are installed."""
     return all(map(find_spec, ("sudachipy", "sudachidict_core")))
 
 
 class Lexicon:
-    """For one thread."""
+    """Cached lookups in the SudachiPy dictionary. An instance is for one thread, and is falsy without a dictionary."""
 
     def __init__(self) -> None:
         self._dictionary = _dictionary() if is_installed() else None
@@ -42,7 +42,10 @@ class Lexicon:
         return self._dictionary is not None
 
     def is_name(self, text: str) -> bool:
-        """Whether it can be a surname, a given name, or both in a row. 準備 is a word, not 準 and 備."""
+        """Return whether the text can be a surname, a given name or a full name.
+
+        A dictionary word is not split: 準備 is a word, not 準 and 備.
+        """
         return bool(self.kinds(text) & NAMES if self.kinds(text) else self.split(text))
 
     def has_name(self, text: str) -> bool:
@@ -52,22 +55,25 @@ class Lexicon:
         return any(map(_name_matcher(), self._tokenizer.tokenize(text[:_AT_ONCE])))
 
     def is_ordinary(self, text: str, start: int, end: int) -> bool:
-        """Whether each word there is in the dictionary, and is no name in its sentence."""
+        """Return whether every word in `text[start:end]` is in the dictionary and is not a name in this context."""
         kinds = {word.kind for word in self.words(text) if word.start < end and word.end > start}
         return bool(kinds) and not kinds & {*NAMES, UNKNOWN}
 
     def split(self, text: str) -> tuple[str, ...]:
-        """Surname and given name, if it can be read so."""
+        """Return the text as (surname, given name) if the dictionary knows both halves, else an empty tuple."""
         cuts = sorted(range(1, len(text)), key=lambda at: abs(at - 2.1))
         pairs = ((text[:at], text[at:]) for at in cuts)
         return next((pair for pair in pairs if SURNAME in self.kinds(pair[0]) and GIVEN in self.kinds(pair[1])), ())
 
     def sense_as_name(self, text: str) -> str:
-        """Its likeliest kind before さん: 森 is a surname, 恵 a given name, and 小 neither, though each can be more."""
+        """Return the word's likeliest kind when さん follows it, or "" if it is not read as one word.
+
+        森 is a surname, 恵 a given name and 小 neither, though each has other senses.
+        """
         return next((word.kind for word in self.words(f"{text}さん")[:1] if word.end == len(text)), "")
 
     def _words(self, text: str) -> list[Word]:
-        """The words of a text, each in its likeliest sense."""
+        """Tokenize the text, giving each word its likeliest kind."""
         if self._tokenizer is None:
             return []
         return [
@@ -78,13 +84,16 @@ class Lexicon:
         ]
 
     def _kinds(self, text: str) -> frozenset[str]:
-        """Every sense of one word."""
+        """Return every kind (surname, place, part of speech…) that the dictionary lists for the word."""
         return frozenset(map(_kind, self._dictionary.lookup(text)) if self._dictionary is not None and text else ())
 
 
 @lru_cache(maxsize=4000)
 def sounds(word: str) -> re.Pattern[str]:
-    """Every unvoiced way to read the word, whole or piece by piece: the dictionary lacks many surnames."""
+    """Return a regex that matches the word's katakana readings, with voicing removed.
+
+    Readings are also built piece by piece, because the dictionary lacks many surnames.
+    """
     ways = []
     for at in range(len(word), 0, -1) if is_installed() else ():
         if kana := {comparable(one.reading_form()).translate(UNVOICED) for one in _dictionary().lookup(word[:at])}:

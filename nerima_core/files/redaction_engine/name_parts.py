@@ -1,4 +1,7 @@
-"""The parts of a known name, and where one of them stands as a name. In doubt it does: a miss is a leak."""
+"""Splits a known name into surname and given name, and finds where a text uses one of them as a name.
+
+A doubtful match counts as a name, because a miss would leak it.
+"""
 
 import re
 from collections.abc import Collection, Iterator, Sequence
@@ -31,25 +34,29 @@ _LONE_AFTER = re.compile(rf" ([{KANJI}{HIRAGANA}])(?![^ ])")
 
 
 def cuts(name: str, lexicon: Lexicon) -> tuple[list[tuple[str, ...]], list[tuple[str, ...]]]:
-    """The likeliest ways to part a folded name, and the others that the dictionary cannot rule out."""
+    """Return two lists of ways to split a normalized full name: the likeliest, and the merely possible."""
     if len(parts := tuple(filter(None, _BETWEEN_PARTS.split(name)))) > 1:
         return [parts], []
     pairs: list[tuple[str, ...]] = [(name[:at], name[at:]) for at in range(1, len(name))]
     pairs = [pair for pair in pairs if _SURNAME.fullmatch(pair[0]) and _GIVEN.fullmatch(pair[1])]
     if lexicon.kinds(name):  # the dictionary has 森恵 as one word, like 森田
-        others = pairs if lexicon.kinds(name) == {PERSON} else []  # 王偉
+        # a full name that the dictionary lists as a person, such as 王偉
+        others = pairs if lexicon.kinds(name) == {PERSON} else []
         return [pair for pair in pairs if tuple(map(lexicon.sense_as_name, pair)) == (SURNAME, GIVEN)], others
     if known := [(a, b) for a, b in pairs if SURNAME in lexicon.kinds(a) and GIVEN in lexicon.kinds(b)]:
         return [*known], []
     rests = [rest for _, rest in pairs if len(rest) > 1]
-    is_institution = any(names.is_institution(rest, 0) and lexicon.kinds(rest) for rest in rests)  # 山田病院
+    is_institution = any(names.is_institution(rest, 0) and lexicon.kinds(rest) for rest in rests)  # such as 山田病院
     if is_institution and not any(GIVEN in lexicon.kinds(rest) for rest in rests):
         return [], []
     return _likely(name, pairs, lexicon), pairs
 
 
 def _likely(name: str, pairs: Sequence[tuple[str, ...]], lexicon: Lexicon) -> list[tuple[str, ...]]:
-    """The dictionary knows one half at most: 烏帽子太郎, 佐藤蒼空. 原因不明 is not cut through 原因."""
+    """Choose the likeliest split of a name of which the dictionary knows at most one half: 烏帽子太郎, 佐藤蒼空.
+
+    Ordinary words are kept whole where possible: 原因不明 is not split inside 原因.
+    """
     ordinary = [word for word in lexicon.words(name) if word.kind not in {*NAMES, UNKNOWN}]
     clean = [pair for pair in pairs if not any(word.start < len(pair[0]) < word.end for word in ordinary)]
     for surname, given in reversed(clean):
@@ -64,7 +71,10 @@ def _likely(name: str, pairs: Sequence[tuple[str, ...]], lexicon: Lexicon) -> li
 def places(
     text: str, part: str, lexicon: Lexicon, *, needs_title: bool = False, breaks: Collection[int] = ()
 ) -> Iterator[tuple[Span, bool]]:
-    """Where it stands as a name, and whether as half of a full one. `breaks`: where the lines of `text` begin."""
+    """Yield each span where the text uses `part` as a name, and whether it is half of a full name there.
+
+    `breaks` are the offsets at which the lines of `text` begin. With `needs_title`, a title or honorific must follow.
+    """
     for match in re.finditer(" ?".join(map(re.escape, in_one_spelling(part))), in_one_spelling(text), re.IGNORECASE):
         start, end = match.span()
         is_addressed = names.is_addressed(text, end) or _has_post(text, end, lexicon)
@@ -80,7 +90,10 @@ def places(
 
 
 def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collection[int]) -> bool:
-    """Where the dictionary has it as a word of its own, it is one unless the words around it show another sense."""
+    """Return whether the kanji name part at `text[start:end]` is used as a name there.
+
+    If the tokenizer reads it as a whole word, it is a name unless the words around it show another sense.
+    """
     part, before = text[start:end].replace(" ", ""), text[max(0, start - 8) : start]
     own = [word for word in lexicon.words(text) if word.start < end and word.end > start]
     first, last = (own[0], own[-1]) if own else (Word(start, end, ""),) * 2
@@ -88,11 +101,12 @@ def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collecti
     is_addressed = _is_addressed(text, end) or has_post
     is_introduced = names.is_introduced(before)
     if end in breaks and re.search(f"(?:[{KANJI}][、・]|[ :])$", before):
-        return True  # the last of a list, which the next line would make 関係
-    may_begin = is_introduced or (start in breaks and (is_addressed or first.kind in {*NAMES, PLACE}))  # 見本小, 林
+        return True  # the last name of a list; with the next line, 関 would read as 関係
+    # a line that begins with 林 after one that ends with 見本小
+    may_begin = is_introduced or (start in breaks and (is_addressed or first.kind in {*NAMES, PLACE}))
     if (first.start < start and not may_begin) or _is_spaced_word(text, start, end, lexicon):
-        return False  # 森林, 小林
-    if last.end > end:  # 関する, 一方; but the dictionary also joins 関係長 and 林太郎 wrongly
+        return False  # part of a longer word, such as 森林 or 小林
+    if last.end > end:  # A longer word such as 関する or 一方, but the dictionary also joins 関係長 and 林太郎 wrongly.
         is_sure = last.kind in NAMES or len(part) > 1 or lexicon.sense_as_name(part) == SURNAME
         can_be_title = is_sure or text[end] not in "方家宅様君"
         return has_post or (can_be_title and _has_title(text, end)) or len(_given_name(text, end, lexicon)) > 1
@@ -112,7 +126,10 @@ def _has_title(text: str, end: int) -> bool:
 
 
 def _has_post(text: str, end: int, lexicon: Lexicon) -> bool:
-    """One that begins with a word: 林 has 地区民生委員, but 関 no 係課長. A given name is none: 佐藤花子民生委員."""
+    """Return whether a job title that begins with an ordinary word follows at `end`.
+
+    林 + 地区民生委員 counts, but not 関 + 係課長, nor 佐藤 + 花子民生委員, which begins with a given name.
+    """
     start = end + text.startswith(" ", end)
     start += text.startswith("副", start)
     heads = (text[start : start + length] for length in (2, 3, 4))
@@ -128,19 +145,26 @@ def _is_addressed(text: str, end: int) -> bool:
 
 
 def _is_thing(part: str, before: str, after: str, lexicon: Lexicon) -> bool:
-    """Whether the words around it show its ordinary sense: 林の中; of a rare name, 記録（見本） and 見本広場."""
+    """Return whether the surrounding words show that `part` is an ordinary noun here, not a name.
+
+    Examples are 林の中 and, for a rare name, 記録（見本） and 見本広場.
+    """
     if (senses := lexicon.kinds(part)) <= NAMES:
         return False
     if not senses & NAMES and before.endswith("(") and after.startswith(")"):
         return not names.is_introduced(before[:-1])
     if not senses & NAMES and re.match(f"(?![他等及来])[{KANJI}]", after):
-        return ACTION not in lexicon.kinds(after[:2])  # 烏帽子作成
-    is_count = re.fullmatch(f"[{NUMERAL}]+", part) and re.search(f"(?:[{KANJI}]|[こそあ]の)$", before)  # 第一, 週一回
+        return ACTION not in lexicon.kinds(after[:2])  # in 烏帽子作成, an action noun follows, so it is a name
+    # a numeral, as in 第一 or 週一回
+    is_count = re.fullmatch(f"[{NUMERAL}]+", part) and re.search(f"(?:[{KANJI}]|[こそあ]の)$", before)
     return bool(is_count or _AFTER_THING.match(after))
 
 
 def _is_spaced_word(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
-    """小　林 and 関　係　者; 森　林 and 大　林 may be two people."""
+    """Return whether `text[start:end]` is part of a longer letter-spaced word, such as 小　林 or 関　係　者.
+
+    森　林 and 大　林 do not count, since each may be two people.
+    """
     part = text[start:end].replace(" ", "")
     left, right = _LONE_BEFORE.search(text[max(0, start - 3) : start]), _LONE_AFTER.match(text, end)
     joined = [(left[1], left[1] + part)] if left else []
@@ -153,7 +177,10 @@ def _is_spaced_word(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
 
 
 def _has_other_half(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collection[int]) -> bool:
-    """Neighbours in a list of surnames are no halves."""
+    """Return whether a given name follows `text[start:end]` or a surname precedes it.
+
+    Adjacent entries in a list of surnames do not count.
+    """
     if end not in breaks and _given_name(text, end, lexicon) and not _has_post(text, end, lexicon):
         return True
     is_close = not text[:start].endswith(" ")
@@ -164,11 +191,11 @@ def _has_other_half(text: str, start: int, end: int, lexicon: Lexicon, breaks: C
 
 
 def _given_name(text: str, at: int, lexicon: Lexicon) -> str:
-    """The one that follows a surname there."""
+    """Return the given name that follows a surname ending at `at`, or ""."""
     start = at + text.startswith(" ", at)
     for end in () if _is_addressed(text, at) else range(min(len(text), start + 4), start, -1):
         given, senses = text[start:end], lexicon.kinds(text[start:end])
-        # 有, 済 and 健康 in the next column can be given names too.
+        # The dictionary also lists 有, 済 and 健康 as given names, but after a space they are likely the next column.
         is_word = start > at and (len(given) == 1 or lexicon.is_ordinary(given, 0, len(given)))
         is_likely = lexicon.sense_as_name(given) == GIVEN and not is_word
         is_whole = names.is_addressed(text, end) or (is_likely and not re.match(f"[{KANJI}{KATAKANA}]", text[end:]))

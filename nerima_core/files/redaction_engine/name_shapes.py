@@ -1,6 +1,6 @@
-"""Tells names from ordinary words by their letters, so that no dictionary has to be installed.
+"""Distinguishes names from ordinary words by their letters, so that no dictionary has to be installed.
 
-Most surnames end in one of a hundred kanji, and so do most given names. The lists hold the frequent exceptions.
+Most surnames end in one of a hundred kanji, and so do most given names. The lists contain the frequent exceptions.
 """
 
 import re
@@ -65,7 +65,7 @@ _RELATIVES = (
     "[長次二三四][男女]|[義実養継祖叔伯亡]?[父母兄姉弟妹]|[父母両]親|親御|息子|[夫妻娘孫甥姪嫁婿子奥嬢坊]|旦那|家族|遺族|親族|親戚|"
     "兄弟|姉妹|夫婦|夫妻|子供|子息|令嬢"
 )
-# Roles, trades, bodies and fields of work. They stand before an honorific or a title without naming anybody.
+# Roles, trades, organizations and fields of work. They can precede an honorific or a title without naming anybody.
 _COMMON_NOUN = re.compile(
     f"(?:.*(?:[者員長客民児徒士師医官係課局室社店院校館署庁省会等達各位用的性別型式系側先宛名様殿氏方宅区市町村都県団体科班組業品主]|"
     "[本個法知友隣他大老成当求証理見請受婦犯恩住何主]人|(?:相続|後見|保佐|受取|差出|名義|世話|被告|請求|申立|立会|通行|外国|日本|使用)人|[学業研修級校年院塾先]生|[運転選助相歌投]手|[務張談健育習業療判場役]所|"
@@ -122,7 +122,7 @@ def is_office_term(word: str) -> bool:
 
 
 def is_common_noun(word: str) -> bool:
-    """Return whether the word is a role, a relative, a body or the like: 保護者, お母, 町会, ヘルパー."""
+    """Return whether the word is a common noun for a role, relative or organization: 保護者, お母, 町会, ヘルパー."""
     if _KANA_NAMES.fullmatch(word):
         return False
     return bool(_COMMON_NOUN.fullmatch(word) or _COMMON_KANA.fullmatch(word) or _LOOKALIKES.fullmatch(word))

@@ -1,4 +1,4 @@
-"""氏名 in running text: by the dictionary, by honorifics, after a relation, and by their shape."""
+"""Finds personal names (氏名) in running text: by dictionary, by honorific, after a role or relation, and by shape."""
 
 import re
 from collections.abc import Collection, Iterable, Iterator
@@ -76,7 +76,7 @@ _INSTITUTION = re.compile(
 )
 _FORMS = "(?:株式|有限|合同)会社|法人|\\([株有]\\)"
 _TITLE_END = re.compile(
-    "(?![来入退出帰通登面][庁院社園校会館署局])"  # 高橋来庁, in the style of a log
+    "(?![来入退出帰通登面][庁院社園校会館署局])"  # a verb such as 来庁 in the log entry 高橋来庁 is no organization
     rf"[{KANJI}{KATAKANA}A-Za-z・]{{0,12}}?(?:{_FORMS}|[法令省庁局署院校園館社会団党]|条[例約]|規則|協定|計画|"
     rf"宣言|機構|組合|連[盟合]|大学|[究務判作]所|[工産興]業|電[機力]|銀行|新聞|センター|グループ)(?:等|第|(?!{_K}))"
     r"|(?: [A-Z][a-z]+)*,? ?(?<![A-Za-z])"
@@ -100,17 +100,21 @@ _KANA_STOP = rf"(?!{_H})|(?=[はがをにとものへや]|から|より|です|{
 
 
 def names(text: str, lexicon: Lexicon) -> Iterator[Span]:
-    """They may overlap."""
+    """Yield the (start, end) span of each likely personal name in the text. Spans may overlap."""
     for finder in (_by_dictionary, _by_honorific, _by_title, _after_role, _by_shape, _by_context, _in_lists):
         for start, end in finder(text, lexicon):
             senses = lexicon.kinds(text[start:end].replace(" ", "")) if " " in text[start:end] else NAMES
-            is_heading = senses and not senses & NAMES and finder is not _by_honorific  # 年　間, 来　庁
+            # a letter-spaced heading such as 年　間 or 来　庁
+            is_heading = senses and not senses & NAMES and finder is not _by_honorific
             if start < end and not _NO_NAME.fullmatch(text[start:end]) and not is_heading:
                 yield _surname_start(text, start, end, lexicon), end
 
 
 def _surname_start(text: str, start: int, end: int, lexicon: Lexicon) -> int:
-    """Of a rare surname the dictionary knows only the end: 沢 of 見本沢. A role or a day before a name is none."""
+    """Return the name's start, moved back if the dictionary matched only the end of a rare surname (沢 of 見本沢).
+
+    A role or a word for a day before the name is not included.
+    """
     head = re.search(rf"(?<![{KANJI}\d]){_K}{{1,2}}$", text[max(0, start - 3) : start])
     if not head or _NO_NAME.fullmatch(head[0]) or _THINGS.fullmatch(head[0]) or ACTION in lexicon.kinds(head[0]):
         return start
@@ -119,13 +123,13 @@ def _surname_start(text: str, start: int, end: int, lexicon: Lexicon) -> int:
 
 
 def is_name_shaped(text: str) -> bool:
-    """Whether the value of a field can be a name."""
+    """Return whether a form field's value has the letters and length of a name, and is not a role or a label."""
     shape = rf"[{KANJI}{KATAKANA}{HIRAGANA}A-Za-z・=]{{1,14}}"
     return bool(re.fullmatch(rf"{shape}(?: {shape}){{0,3}}", text)) and not _NO_NAME.fullmatch(text.replace(" ", ""))
 
 
 def is_phrase(text: str, lexicon: Lexicon) -> bool:
-    """Whether the value of a field is rather words such as 来庁不要, of which none can be a name."""
+    """Return whether a form field's value is an ordinary phrase, such as 来庁不要, with no word that can be a name."""
     words = lexicon.words(text)
     has_name = any(lexicon.kinds(text[word.start : word.end]) & NAMES for word in words)
     is_compound = len(text) > 3 or ACTION in lexicon.kinds(text)
@@ -133,17 +137,21 @@ def is_phrase(text: str, lexicon: Lexicon) -> bool:
 
 
 def may_turn_to_another(words: str) -> bool:
-    """Whether what follows these words after a name may be somebody else's."""
+    """Return whether these words, which follow a name, suggest that the text moves on to another person."""
     return bool(re.search(f"{_PRIVATE}|子|代理人|保護者|氏名|[。のと]", words))
 
 
 def is_no_name(text: str) -> bool:
-    """Whether it is a role, a relation or a label, which stand where names do."""
+    """Return whether the text is a role, a relation or a label: a word that appears where names do but is not one."""
     return bool(_NO_NAME.fullmatch(text))
 
 
 def fullness(text: str, known: Collection[str], lexicon: Lexicon) -> int:
-    """2 for a surname with a given name, 1 for another word with one (the dictionary lacks many surnames), else 0."""
+    """Score how much the text looks like a full name, from 0 to 2.
+
+    2 is a known name or a surname with a given name. 1 is any other word with a given name, since the dictionary lacks
+    many surnames.
+    """
     halves = [(text[:at], text[at:]) for at in range(1, len(text))] if len(text) > 2 else []
     if halves and (text in known or lexicon.split(text) or any(a in known and b in known for a, b in halves)):
         return 2
@@ -151,7 +159,10 @@ def fullness(text: str, known: Collection[str], lexicon: Lexicon) -> int:
 
 
 def is_in_title(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
-    """Whether it seems part of the name of an organisation or a law; never a full name, or one with an honorific."""
+    """Return whether `text[start:end]` seems to be part of the name of an organization or a law.
+
+    A full name, or a name with an honorific, never is.
+    """
     name, before = text[start:end], text[max(0, start - 8) : start]
     if _ADDRESSED.match(text, end) or is_private_person(before) or lexicon.split(name.replace(" ", "")):
         return False
@@ -160,37 +171,39 @@ def is_in_title(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
 
 
 def has_title(text: str, end: int) -> bool:
-    """Whether an honorific or a title follows there."""
+    """Return whether an honorific or a title (さん, 先生) follows at offset `end`."""
     return bool(_ADDRESSED.match(text, end))
 
 
 def is_addressed(text: str, end: int) -> bool:
-    """The same, or a post in some body."""
+    """Return whether an honorific, a title or a post in an organization (自治会長) follows at offset `end`."""
     return has_title(text, end) or bool(_POST.match(text, end))
 
 
 def has_post(text: str, end: int) -> bool:
-    """Whether a post of any length follows there, even one that begins like the name of a place or an institution."""
+    """Return whether a job title of any length follows at `end`, even one that begins like a place or an
+    institution.
+    """
     return bool(_LONG_POST.match(text, end))
 
 
 def is_introduced(before: str) -> bool:
-    """Whether the words before a name end with a role or a day, which need no particle."""
+    """Return whether the text before a name ends with a role, a date or a time, which a name can follow directly."""
     return bool(re.search(rf"(?:{_ROLES}|氏名|[本昨先今当同翌前後\d][日年月週]|午[前後]|\d[時分])の?$", before))
 
 
 def is_institution(text: str, end: int) -> bool:
-    """Whether what follows there makes a name that of a place or an institution."""
+    """Return whether the text at `end` is a suffix, such as 病院, that makes a name that of a place or institution."""
     return bool(_INSTITUTION.match(text, end))
 
 
 def is_private_person(before: str) -> bool:
-    """Whether the words before a name call its bearer a relative, a friend or a neighbour."""
+    """Return whether the text before a name describes the person as a relative, a friend or a neighbour."""
     return bool(re.search(f"(?:{_PRIVATE}|隣[室家]?|近所|向かい|階[上下])(?:の|である|[・、(])?$", before))
 
 
 def parts_of(name: str, lexicon: Lexicon) -> tuple[str, ...]:
-    """Surname and given name, as far as they can be told."""
+    """Split a name into surname and given name. A name that cannot be split is returned as the only part."""
     parts = tuple(filter(None, re.split("[ ・=,]", name)))
     is_whole = len(parts) == 1 and len(name) > 2 and not lexicon.kinds(name) & NAMES
     given = (lexicon.split(name) or lexicon.split(name[1:]) or lexicon.split(name[2:]))[1:] if is_whole else ()
@@ -199,7 +212,7 @@ def parts_of(name: str, lexicon: Lexicon) -> tuple[str, ...]:
 
 
 def repeats(text: str, words: Iterable[str], lexicon: Lexicon) -> Iterator[Span]:
-    """Where names that are known stand as words of their own."""
+    """Yield the spans where one of the known names in `words` occurs in the text as a separate word."""
     squeezed = text.replace(" ", "")
     for word in words:
         if word in squeezed:
@@ -209,7 +222,7 @@ def repeats(text: str, words: Iterable[str], lexicon: Lexicon) -> Iterator[Span]
 
 
 def is_own_word(text: str, start: int, end: int) -> bool:
-    """Whether these kana or Latin letters are a word of their own."""
+    """Return whether the kana or Latin letters at `text[start:end]` are a separate word, not part of a longer one."""
     word, before = text[start:end], text[max(0, start - 6) : start]
     if re.fullmatch(f"{_H}+", word):
         is_free = not re.search(f"(?![のはがとをにやも]){_H}$", before)
@@ -251,7 +264,7 @@ def _by_dictionary(text: str, lexicon: Lexicon) -> Iterator[Span]:
 
 
 def _whole(text: str, first: Word, last: Word, lexicon: Lexicon) -> Span:
-    """With the other half of the name, which the dictionary took for another word or does not know."""
+    """Return the span of the name from `first` to `last`, extended over a half that the dictionary missed."""
     start, end = first.start, last.end
     if last.kind != GIVEN and not _ADDRESSED.match(text, end):
         end = _given_name_end(text, end, lexicon)
@@ -265,7 +278,7 @@ def _whole(text: str, first: Word, last: Word, lexicon: Lexicon) -> Span:
 
 
 def _given_name_end(text: str, at: int, lexicon: Lexicon) -> int:
-    """The end of a given name that follows a surname at `at`; `at` if there is none."""
+    """Return the end offset of the given name that follows a surname at `at`, or `at` if there is none."""
     start = at + text.startswith(" ", at)
     for end in range(min(len(text), start + 5), start, -1):
         given = text[start:end]
@@ -294,7 +307,7 @@ def _can_be_surname(text: str, lexicon: Lexicon) -> bool:
 
 
 def _without_role(text: str) -> str:
-    """山田 of 民生委員山田."""
+    """Strip everything up to and including a role from the text: 民生委員山田 becomes 山田."""
     roles = [role for role in _ROLE.finditer(text) if len(role[0]) > 1 or role.start() == 0]
     return text[roles[-1].end() :].lstrip(" ・") if roles else text
 
@@ -315,18 +328,21 @@ def _by_honorific(text: str, lexicon: Lexicon) -> Iterator[Span]:
 
 
 def _by_title(text: str, lexicon: Lexicon) -> Iterator[Span]:
-    """Yield the names before a job title that their letters give away, if there is no dictionary to do it better."""
+    """Yield the spans of names before a job title, judged by their letters. Yield nothing if there is a dictionary."""
     if not lexicon:
         yield from ((name.start, name.end) for name in titled_names(text, lexicon) if _is_post(text, name.end))
 
 
 def _is_post(text: str, end: int) -> bool:
-    """Return False before an honorific, where `_by_honorific` takes any word."""
+    """Return whether the title at `end` is not an honorific. Names before those are left to `_by_honorific`."""
     return not re.compile(f" ?(?:{_HONORIFIC})").match(text, end)
 
 
 def _is_no_person(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
-    """運転手さん; or the honorific ends a word, as in 同様 and 神様."""
+    """Return whether the word before an honorific is not a name.
+
+    It may be an occupation (運転手さん), or form one word with the honorific (同様, 神様).
+    """
     name = text[start:end]
     if _OCCUPATION.fullmatch(name) and lexicon.kinds(name) and not lexicon.kinds(name) & {SURNAME, GIVEN}:
         return True
@@ -335,7 +351,7 @@ def _is_no_person(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
 
 
 def _trimmed(name: str, lexicon: Lexicon) -> str:
-    """Without the words that stand before it: 先日山田, 受付 山田."""
+    """Strip leading words that are not part of the name: 先日山田 and 受付 山田 both become 山田."""
     head, _, tail = name.rpartition(" ")
     if (
         head
@@ -350,7 +366,7 @@ def _trimmed(name: str, lexicon: Lexicon) -> str:
 
 
 def _kana_name(found: re.Match[str], end: int, lexicon: Lexicon) -> Iterator[Span]:
-    """ひなた of 長女のひなたさん, with the surname before it."""
+    """Yield the span of a hiragana given name before an honorific (ひなた in 長女のひなたさん), with any surname."""
     given, surname = found["given"], found["surname"] or ""
     if given[0] in "のはがとをにや" and GIVEN not in lexicon.kinds(given) and " " not in found[0]:
         given, surname = given[1:], ""
@@ -363,7 +379,7 @@ def _kana_name(found: re.Match[str], end: int, lexicon: Lexicon) -> Iterator[Spa
 
 
 def _after_role(text: str, lexicon: Lexicon) -> Iterator[Span]:
-    """弟の誠が: a word that can be a name is one here."""
+    """Yield the spans of names that follow a role or a relation, such as 誠 in 弟の誠が."""
     for role in _AFTER_ROLE.finditer(text):
         start = role.end()
         for end in range(min(len(text), start + 7), start, -1):
@@ -387,7 +403,8 @@ def _is_name_after(role: str, name: str, text: str, end: int, lexicon: Lexicon) 
         )
     if _INSTITUTION.search(name[1:]) and not kinds:
         return False
-    is_inflected = any(one.start < end < one.end for one in lexicon.words(text))  # 父の勤め先
+    # the start of an inflected word, as in 父の勤め先
+    is_inflected = any(one.start < end < one.end for one in lexicon.words(text))
     is_unknown = any(one == Word(end - len(name), end, UNKNOWN) for one in lexicon.words(text))
     return not is_inflected and (
         bool(kinds & NAMES) or is_unknown or (not kinds and len(name) > 2 and lexicon.is_name(name))
@@ -395,7 +412,7 @@ def _is_name_after(role: str, name: str, text: str, end: int, lexicon: Lexicon) 
 
 
 def _by_shape(text: str, lexicon: Lexicon) -> Iterator[Span]:
-    """Two halves with a space between them, and names in kana or Latin letters."""
+    """Yield the spans of names recognised by shape: a surname with a given name, or a name in kana or Latin letters."""
     for match in _SPACED.finditer(text):
         surname = _without_role(match[1])
         end = _given_name_end(text, match.end(1), lexicon)
@@ -409,14 +426,17 @@ def _by_shape(text: str, lexicon: Lexicon) -> Iterator[Span]:
     for match in _IN_KANA.finditer(text):
         if not _is_wording(text, *match.span(), lexicon) and (lexicon or " " in match[0]):
             yield match.span()
-    if len(re.findall(r"\b[a-z]+ [a-z]+\b", text)) < 2:  # no English prose
+    if len(re.findall(r"\b[a-z]+ [a-z]+\b", text)) < 2:  # skip English prose
         yield from (one.span() for one in _IN_LATIN.finditer(text) if not _is_wording(text, *one.span(), lexicon))
     if 2 < len(text) < 15 and not lexicon.kinds(text) and lexicon.split(text):
         yield 0, len(text)
 
 
 def _is_wording(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
-    """バス・タクシー: ordinary words, though the dictionary has a person for nearly each."""
+    """Return whether `text[start:end]` is ordinary words, such as バス・タクシー, rather than a foreign name.
+
+    The dictionary lists nearly every such word as a person too.
+    """
     senses = [lexicon.kinds(part) for part in re.split("[・ =,]+", text[start:end])]
     has_name = any(word.kind in NAMES for word in lexicon.words(text) if start <= word.start < end)
     is_plain = any(one and not one & NAMES for one in senses) or all(
@@ -426,7 +446,10 @@ def _is_wording(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
 
 
 def _by_context(text: str, lexicon: Lexicon) -> Iterator[Span]:
-    """A surname that is also a word or a place, as 森 is, among words that are said of people."""
+    """Yield the spans of possible surnames that the context shows to be people: speakers, callers, holders of a post.
+
+    This finds surnames that are also ordinary words or places, such as 森.
+    """
     for word in lexicon.words(text):
         before = text[max(0, word.start - 8) : word.start]
         is_speaker = before in ("(", "【", "○") and text.startswith((")", "】"), word.end)
@@ -438,7 +461,7 @@ def _by_context(text: str, lexicon: Lexicon) -> Iterator[Span]:
 
 
 def _in_lists(text: str, lexicon: Lexicon) -> Iterator[Span]:
-    """The surnames after 出席者 or the like, and a rare one between two of them."""
+    """Yield the spans of the surnames listed after a label such as 出席者, and of unknown words between two of them."""
     for found in _LIST.finditer(text):
         items = list(re.compile(f"{_K}+").finditer(text, *found.span("items")))
         known = [SURNAME in lexicon.kinds(item[0]) for item in items]

@@ -1,8 +1,8 @@
-"""文字認識 with RapidOCR, on one thread and without a network. Imported inside the limited process only."""
+"""Runs OCR (文字認識) with RapidOCR, on one thread and offline. Import it only in the resource-limited subprocess."""
 
 import os
 
-# Before the libraries load. ONNX Runtime would otherwise report its use to its maker.
+# Set before the libraries load. ONNX Runtime would otherwise send telemetry.
 os.environ.update(ORT_DISABLE_TELEMETRY="1", OMP_NUM_THREADS="1", OPENBLAS_NUM_THREADS="1")
 
 import unicodedata
@@ -26,20 +26,23 @@ from nerima_core.files.redaction_engine.ink import Ink
 cv2.setNumThreads(1)
 
 DPI = 200
-_DETECTION, _MOST_DETECTION = 0.55, 2048  # lines are found in a picture of this scale, and of at most this side
-_SURE, _LEGIBLE = 0.8, 0.5  # of the recogniser's confidence
-_SECOND_DETECTION = 0.8  # the scale for the places that were missed
-_AGAIN, _PER_PLACE = 300_000, 30_000  # square dots that are read again at most, and what any place costs besides
-_AROUND = 16  # dots around a place that is read again
-_MOST_UNREAD = 40  # places; a page with more is unread as a whole
-_LIKELY = 0.55  # a letter of less confidence does not account for its ink
-_RULE = 51  # dots: longer than the strokes of letters
-_MARGIN = 3  # dots around the ink
+_DETECTION, _MOST_DETECTION = 0.55, 2048  # scale and maximum side of the image in which lines are detected
+_SURE, _LEGIBLE = 0.8, 0.5  # thresholds for the recogniser's confidence
+_SECOND_DETECTION = 0.8  # the scale for the second pass, over missed regions
+_AGAIN, _PER_PLACE = 300_000, 30_000  # pixel budget of the second pass, and the fixed cost of each region
+_AROUND = 16  # margin in pixels around a region in the second pass
+_MOST_UNREAD = 40  # a page with more unread regions counts as illegible
+_LIKELY = 0.55  # the ink of a letter with less confidence counts as unread
+_RULE = 51  # pixels: longer than the strokes of letters
+_MARGIN = 3  # pixels around the ink
 
 
 @dataclass(frozen=True)
 class _Line:
-    """A strip of the page, from its `corners` clockwise, and its letters with the x of their middles."""
+    """A line of text that the OCR detected.
+
+    `corners` run clockwise, `strip` is the line's image, and `letters` pairs each letter with the x of its centre.
+    """
 
     corners: Any
     strip: Any
@@ -49,13 +52,16 @@ class _Line:
 
     @property
     def is_writing(self) -> bool:
-        """The detector also takes logos, QR codes and rows of dots for lines."""
+        """Whether the line looks like text. The detector also takes logos, QR codes and rows of dots for lines."""
         is_ornament = len(self.letters) > 2 and not any(text.isalnum() for text, _ in self.letters)
         return self.strip.shape[1] >= 1.5 * self.strip.shape[0] and not is_ornament
 
 
 class Recognised(NamedTuple):
-    """Boxes are in the picture's dots. `is_legible`: nearly all its lines were."""
+    """The OCR result for one page, with boxes in image pixels.
+
+    `is_legible` is true if nearly all lines were read with confidence. `unread` lists the regions of unread ink.
+    """
 
     characters: list[Character]
     is_legible: bool
@@ -64,7 +70,10 @@ class Recognised(NamedTuple):
 
 @cache
 def engine() -> Any:
-    """The models are named by their paths in the package: RapidOCR downloads those that it has to find itself."""
+    """Return the cached RapidOCR engine.
+
+    The models are given by their paths in the package, because RapidOCR would otherwise download them.
+    """
     models = Path(rapidocr.__file__).parent / "models"
     return rapidocr.RapidOCR(
         params={
@@ -82,9 +91,11 @@ def engine() -> Any:
 
 
 def recognise(picture: Image.Image, drawn: Image.Image, text: Sequence[Box] = ()) -> Recognised:
-    """The characters of a grey picture, and the ink that they leave.
+    """Run OCR on a greyscale page image, and return the characters and the regions of ink left unread.
 
-    `picture` is the page as it was `drawn`, without its own `text`. Beside text, no writing means an illustration.
+    `drawn` is the rendered page, and `picture` a copy with the PDF's own text erased; `text` gives that text's boxes.
+    If the page has such text and no other writing, the rest is taken for an illustration and the page counts as
+    legible.
     """
     page, ink = np.asarray(picture), Ink(np.asarray(drawn))
     lines, is_over = _lines(page)
@@ -107,9 +118,9 @@ def recognise(picture: Image.Image, drawn: Image.Image, text: Sequence[Box] = ()
 
 
 def _lines(page: MatLike) -> tuple[list[_Line], bool]:
-    """With whether the page lies on its head."""
+    """Detect and read the page's lines. Return them, and whether the page is upside down."""
     found, is_over = _detect(page, _DETECTION), False
-    # That shows in its longest lines.
+    # Read the longest lines both ways up to find the page's orientation.
     trial = sorted(range(len(found)), key=lambda at: -_sides(found[at])[0])[:3]
     tried = {at: _read(page, found[at]) for at in trial}
     if tried and (upright := median(one.confidence for one in tried.values())) < 0.95:
@@ -120,9 +131,10 @@ def _lines(page: MatLike) -> tuple[list[_Line], bool]:
 
 
 def _read_again(page: MatLike, places: Sequence[Box], is_over: bool) -> Iterator[_Line]:
-    """The lines that the detector finds in these places at another scale, as far as a little more time allows."""
+    """Run OCR again on the unread regions at a larger scale, within a pixel budget, and yield the confident lines."""
     allowance = _AGAIN
-    for place in sorted(places, key=lambda box: min(box.width, box.height)):  # lines before seals
+    # thin regions first, so that lines come before seals
+    for place in sorted(places, key=lambda box: min(box.width, box.height)):
         left, top, right, bottom = (max(0, round(side)) for side in place.grown(_AROUND))
         part = page[top:bottom, left:right]
         if (cost := part.size + _PER_PLACE) <= allowance:
@@ -133,7 +145,10 @@ def _read_again(page: MatLike, places: Sequence[Box], is_over: bool) -> Iterator
 
 
 def rules(picture: Image.Image, dots: float) -> list[Rule]:
-    """The long straight lines of a grey picture of so many dots a point; they may be a little skewed."""
+    """Return the long horizontal and vertical lines of a greyscale image, in points; `[]` if there are too many.
+
+    `dots` is the number of pixels per point. The lines may be slightly skewed.
+    """
     _, ink = cv2.threshold(np.asarray(picture), 0, 1, cv2.THRESH_BINARY_INV | cv2.THRESH_OTSU)
     found = []
     for is_upright in (False, True):
@@ -147,7 +162,10 @@ def rules(picture: Image.Image, dots: float) -> list[Rule]:
 
 
 def _detect(page: Any, scale: float) -> list[Any]:
-    """The corners of each line, beginning where it begins: a tall one is vertical writing."""
+    """Detect the lines of text, and return each line's corners from where it begins.
+
+    A tall line is vertical writing.
+    """
     scale = min(scale, _MOST_DETECTION / max(page.shape))
     if min(page.shape) * scale < 32:
         return []
@@ -182,7 +200,10 @@ def _read(page: Any, corners: Any) -> _Line:
 
 
 def _placed(line: _Line, number: int) -> Iterator[tuple[Character, float]]:
-    """The recogniser tells only roughly where a letter is; its box is fitted to the ink. With a confidence."""
+    """Yield each character of the line with its confidence.
+
+    The recogniser gives only a rough position, so each box is fitted to the ink.
+    """
     ink = _ink(line.strip)
     top, bottom = _band(ink)
     em, columns, to_page = bottom - top, ink[top:bottom].sum(axis=0), _to_page(line.corners)
@@ -198,11 +219,11 @@ def _placed(line: _Line, number: int) -> Iterator[tuple[Character, float]]:
             text in "ー-一、・"
             and columns[max(0, round(middle - em / 3)) : round(middle + em / 3)].sum() < em * em / 90
         ):
-            continue  # made up of a space or a speck
+            continue  # the OCR mistook a space or a speck for this letter
         start, end = max(cuts[at], round(middle - em)), min(cuts[at + 1], round(middle + em))
         inked = np.flatnonzero(columns[start:end]) + start
         left, right = (inked[0], inked[-1] + 1) if len(inked) else (middle, middle)
-        lack = max(0.0, 0.85 * widths[at] - (right - left)) / 2  # a narrow letter leaves no gap
+        lack = max(0.0, 0.85 * widths[at] - (right - left)) / 2  # widen a narrow letter's box so that it leaves no gap
         left, right = left - lack, right + lack
         corners = np.array([[[left, top], [right, top], [right, bottom], [left, bottom]]], "f")
         (points,) = cv2.perspectiveTransform(corners, to_page)
@@ -211,7 +232,7 @@ def _placed(line: _Line, number: int) -> Iterator[tuple[Character, float]]:
 
 
 def _ink(strip: Any) -> Any:
-    """Without the rules of a table, which run on for longer than any stroke."""
+    """Return a mask of the ink in a line's image, without table lines, which are longer than any stroke."""
     _, ink = cv2.threshold(strip, 0, 1, cv2.THRESH_BINARY_INV | cv2.THRESH_OTSU)
     if ink.mean() > 0.6:  # white on black
         ink = 1 - ink
@@ -223,7 +244,7 @@ def _ink(strip: Any) -> Any:
 
 
 def _band(ink: Any) -> tuple[int, int]:
-    """The rows of this line, without specks and the ends of its neighbours."""
+    """Return the top and bottom pixel rows of a line's ink, ignoring specks and parts of the adjacent lines."""
     rows = ink.sum(axis=1)
     inked = np.flatnonzero(rows > 0.02 * rows.max())
     if not len(inked):
@@ -234,6 +255,6 @@ def _band(ink: Any) -> tuple[int, int]:
 
 
 def _cut(columns: Any, near: float, reach: float) -> int:
-    """The column with the least ink around there."""
+    """Return the pixel column with the least ink within `reach` of `near`."""
     places = range(max(0, round(near - reach)), min(len(columns), round(near + reach) + 1))
     return min(places, key=lambda x: (columns[x], abs(x - near)), default=len(columns))

@@ -17,7 +17,10 @@ def variants() -> dict[int, str]:
 
 @cache
 def readable_letters() -> frozenset[str]:
-    """Read them from a list, because only the limited process may load the model."""
+    """Return the letters that the OCR model can output.
+
+    They come from a fixture, because only the resource-limited subprocess may load the model.
+    """
     return frozenset("".join(_entries("alphabet")))
 
 

@@ -1,4 +1,4 @@
-"""原本: the sizes and pictures of the pages of a PDF, a JPEG or a TIFF. All functions raise FileRefused."""
+"""Measures and renders the pages of an original (原本): a PDF, a JPEG or a TIFF. All functions raise FileRefused."""
 
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing
@@ -14,13 +14,13 @@ from nerima_core.files.redaction_engine.geometry import Size
 if TYPE_CHECKING:
     from nerima_core.files.redaction_engine.sources import PageSource
 
-NAME = "原本"  # how messages call a file whose name is not given
+NAME = "原本"  # the file's name in messages, if none is given
 MAX_BYTES = 60 * MEGABYTE
-SECONDS = 40  # for one answer; the server takes a request for a dead one soon after
+SECONDS = 40  # for each result; the server kills a request soon after this
 
 
 class TooSlow(FileRefused):
-    """The limited process ran out of time or memory."""
+    """Raised when the subprocess that parses an original runs out of time or memory."""
 
     template = (
         "「{}」は、ページの構成が複雑なため、時間内に処理できません。分割するか、ページを画像にして作り直してください。"
@@ -28,7 +28,7 @@ class TooSlow(FileRefused):
 
 
 def page_sizes(content: bytes, *, name: str = NAME) -> list[Size]:
-    """The size of each page. This is the examination of a new original: every page's data is read."""
+    """Return the size of each page, in points. This also validates a new original by reading every page's data."""
     if len(content) > MAX_BYTES:
         raise TooLarge(name, len(content), MAX_BYTES)
 
@@ -43,7 +43,7 @@ def page_sizes(content: bytes, *, name: str = NAME) -> list[Size]:
 
 
 def pictures(content: bytes, numbers: Iterable[int], *, dpi: int = 110) -> Iterator[bytes]:
-    """A PNG of each of these pages, from one process."""
+    """Yield a PNG of each of the numbered pages, all rendered by one subprocess."""
     pages = list(numbers)
     return from_source(content, partial(_pngs, numbers=pages, dpi=dpi), count=len(pages))
 
@@ -51,7 +51,10 @@ def pictures(content: bytes, numbers: Iterable[int], *, dpi: int = 110) -> Itera
 def from_source[T](
     content: bytes, work: Callable[[PageSource], Iterator[T]], *, count: int, name: str = NAME, seconds: int = SECONDS
 ) -> Iterator[T]:
-    """The `count` answers that `work` yields in the limited process, each within `seconds`."""
+    """Open the file in the resource-limited subprocess, run `work` on it, and yield its `count` results.
+
+    Raises TooSlow if a result takes longer than `seconds`, and another FileRefused if the file cannot be read.
+    """
     from PIL import Image
 
     from nerima_core.files.redaction.examination import UNREADABLE

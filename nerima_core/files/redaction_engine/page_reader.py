@@ -1,4 +1,4 @@
-"""Reading the pages of an original."""
+"""Extracts the text of an original's pages, from the PDF's text layer or by OCR."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from nerima_core.files.redaction_engine.sources import PageSource
     from nerima_core.files.redaction_engine.text_layer import TextLayer
 
-_SECONDS = 300  # a page
+_SECONDS = 300  # time limit for each page
 _LOOK = "目視で確認してください。"
 _NO_OCR = f"文字認識を利用できないため、画像の中の文字は読み取っていません。{_LOOK}"
 _NOT_YET = f"画像の中の文字は読み取っていません。{_LOOK}"
@@ -27,12 +27,14 @@ _INTRICATE = f"ページの構成が複雑なため、文字を読み取れま�
 
 
 def has_ocr() -> bool:
-    """Whether RapidOCR is installed."""
+    """Return whether RapidOCR and the libraries that it needs are installed."""
     return all(map(find_spec, ("rapidocr", "onnxruntime", "cv2")))
 
 
 def missing_extras() -> list[str]:
-    """What cannot be read or suggested on this server."""
+    """Return a user-facing warning for each optional component that is not installed: the OCR and the
+    name dictionary.
+    """
     lacks = [
         (has_ocr(), "文字認識が導入されていないため、スキャンしたページの文字は読み取れず、候補も表示されません。"),
         (lexicon.is_installed(), "人名・地名の辞書が導入されていないため、文中の氏名や住所の多くは候補になりません。"),
@@ -43,9 +45,10 @@ def missing_extras() -> list[str]:
 def read_pages(
     content: bytes, numbers: Iterable[int], *, turns: Mapping[int, int] = MappingProxyType({}), ocr: bool = True
 ) -> Iterator[PageText]:
-    """The text of each of these pages; `turns` says by page number how a scan stands upright. Raises FileRefused.
+    """Yield the text of each of the numbered pages. Raises FileRefused.
 
-    A page that takes too long is unread, and the others are read all the same.
+    `turns` maps a page number to the clockwise rotation that makes its scan upright. A page that takes too long is
+    yielded as unread, and the other pages are still read.
     """
     waiting = list(numbers)
     while waiting:
@@ -81,7 +84,10 @@ def _read(source: PageSource, numbers: Sequence[int], turns: Mapping[int, int], 
 
 
 def _recognised(source: PageSource, number: int, turn: int, layer: TextLayer) -> PageText:
-    """The page's own text, and what the OCR reads beside it. A scanner's text layer is not trusted."""
+    """Run OCR on a page, and return the result merged with the page's visible PDF text.
+
+    A scanner's hidden text layer is not trusted, and is used only if the OCR fails.
+    """
     from nerima_core.files.redaction.examination import UNREADABLE
     from nerima_core.files.redaction_engine.sources import turn_picture
     from nerima_core.files.redaction_engine.text_layer import erase, is_blank

@@ -1,4 +1,4 @@
-"""Numbers, dates of birth and mail addresses, found by their form in a folded text."""
+"""Regular expressions that find phone and ID numbers, dates of birth and email addresses in normalized text."""
 
 import re
 from collections.abc import Iterator
@@ -44,7 +44,7 @@ _BORN_AFTER = re.compile(r"[ )]?(?:に|の)?(?:生(?![活徒産命じ涯計])|�
 
 
 def mended(text: str) -> str:
-    """Of the same length, without the look-alikes that the OCR puts for digits and katakana."""
+    """Correct the look-alikes that the OCR puts for digits, katakana and 丁目. The text keeps its length."""
     between = r"(?<![A-Za-z@._])(?=[\dOoDQθlI|-]*\d[\dOoDQθlI|-]*\d)[\dOoDQθlI|-]+(?![A-Za-z@])"
     text = re.sub(between, lambda match: match[0].translate(_MISREAD), text)
     among_kana = rf"(?<=[{KATAKANA}])(?:[卜|丨]|[力口工夕二八一1](?=[{KATAKANA}]))|卜(?=[{KATAKANA}])"
@@ -53,7 +53,7 @@ def mended(text: str) -> str:
 
 
 def in_figures(text: str) -> str:
-    """With 八十一 and 八一 as 81."""
+    """Convert the kanji numerals in the text to Arabic digits: both 八十一 and 八一 become 81."""
 
     def figures(match: re.Match[str]) -> str:
         digits = match[0].translate(_DIGITS)
@@ -67,7 +67,7 @@ def in_figures(text: str) -> str:
 
 
 def phones(text: str) -> Iterator[Span]:
-    """Of ten or eleven digits; shorter ones after their label."""
+    """Yield the spans of phone numbers: those of ten or eleven digits, and shorter ones after a label such as 電話."""
     for match in _PHONE.finditer(text):
         digits = re.sub(r"\D", "", match[0].replace("+81", "0"))
         if len(digits) == 10 or (len(digits) == 11 and digits[2] == "0"):
@@ -81,12 +81,16 @@ def _is_short_phone(text: str) -> bool:
 
 
 def mail_addresses(text: str) -> Iterator[Span]:
-    """Also with the spaces and commas of the OCR."""
+    """Yield the spans of email addresses, allowing for the spaces and commas that the OCR puts in them."""
     return (match.span() for match in _MAIL.finditer(text)) if "@" in text else iter(())
 
 
 def my_numbers(text: str, *, is_likely: bool) -> Iterator[Span]:
-    """個人番号 by its check digit. On a scan or a page that names one, any twelve digits without another label."""
+    """Yield the spans of My Numbers (個人番号): twelve digits with a valid check digit.
+
+    With `is_likely` (a scan, or a page that mentions My Number), any twelve digits count unless labelled as another
+    number.
+    """
     for match in _TWELVE.finditer(text):
         *digits, check = map(int, re.sub(r"\D", "", match[0]))
         rest = sum(digit * (at % 6 + 2) for at, digit in enumerate(reversed(digits))) % 11
@@ -96,18 +100,21 @@ def my_numbers(text: str, *, is_likely: bool) -> Iterator[Span]:
 
 
 def other_numbers(text: str) -> Iterator[Span]:
-    """Those of insurance, accounts and licences, after their label."""
+    """Yield the spans of insurance, account, licence and similar ID numbers that follow their label."""
     return (match.span(1) for match in _ID.finditer(text))
 
 
 def year_of(date: re.Match[str]) -> int:
-    """Of a match of DATE."""
+    """Return the Gregorian year of a match of `DATE`."""
     figures = re.sub(r"\D", "", in_figures((date["year"] or date["of_era"]).replace("元", "1")))
     return _ERA_YEARS.get(date["era"], 0) + int(figures or 0)
 
 
 def birth_dates(text: str, latest_year: int) -> Iterator[Span]:
-    """Dates that are called so, and days that lie long before the latest date of the record."""
+    """Yield the spans of dates that the context marks as dates of birth, and of old full dates.
+
+    A date is old if it is before 1990 or over 12 years before `latest_year`, the latest year in the document.
+    """
     for date in DATE.finditer(text):
         is_old = year_of(date) < max(1990, latest_year - 12) and not date[0].endswith("月")
         if is_old or _BORN_BEFORE.search(text[: date.start()][-16:]) or _BORN_AFTER.match(text, date.end()):

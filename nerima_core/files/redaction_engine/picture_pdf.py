@@ -1,4 +1,4 @@
-"""A PDF that holds one picture a page and nothing else: CCITT G4, or JPEG in grey or colour."""
+"""Writes a PDF that contains one image per page and nothing else: CCITT G4, or JPEG in grey or colour."""
 
 from collections.abc import Iterable
 from io import BytesIO
@@ -12,34 +12,37 @@ from PIL.TiffImagePlugin import ROWSPERSTRIP, STRIPBYTECOUNTS, STRIPOFFSETS
 from nerima_core.files.redaction_engine.geometry import Size
 
 DPI = 300
-_PHOTOMETRIC, _WHITE_IS_ZERO, _BLACK_IS_ZERO = pack("=HHI", 262, 3, 1), pack("=H", 0), pack("=H", 1)  # a TIFF's tag
-_INK = 0.66  # of the paper's brightness: what is darker becomes black
+# a TIFF tag and its two values
+_PHOTOMETRIC, _WHITE_IS_ZERO, _BLACK_IS_ZERO = pack("=HHI", 262, 3, 1), pack("=H", 0), pack("=H", 1)
+_INK = 0.66  # a pixel darker than this fraction of the paper's brightness becomes black
 
 
 def as_g4(page: Image.Image) -> bytes:
-    """A grey picture as a 1-bit TIFF of one strip, which a PDF takes as it is."""
+    """Encode a greyscale image as a 1-bit, single-strip CCITT G4 TIFF, whose data a PDF can embed unchanged."""
     sample = page.resize((page.width // 16 + 1, page.height // 16 + 1), Image.Resampling.NEAREST)
     darker = enumerate(accumulate(sample.histogram()))
     paper = next(value for value, dots in darker if dots >= 0.9 * sample.width * sample.height)
     limit, out = max(paper, 128) * _INK, BytesIO()
     mono = page.point([255 * (value <= limit) for value in range(256)], "1")
     mono.save(out, "TIFF", compression="group4", tiffinfo={ROWSPERSTRIP: page.height})
-    # G4 has its short codes for paper as 0. Pillow's own way to write that inverts dot by dot in Python.
+    # G4 compresses best when white is 0. Patch the tag, because Pillow would invert pixel by pixel in Python.
     head, _, tail = out.getvalue().rpartition(_PHOTOMETRIC + _BLACK_IS_ZERO)
     return head + _PHOTOMETRIC + _WHITE_IS_ZERO + tail
 
 
 def as_jpeg(page: Image.Image) -> bytes:
-    """Colours are not subsampled, so that each block of 8 × 8 dots is coded by itself."""
+    """Encode the image as a JPEG without chroma subsampling, so that each 8 × 8 block is coded independently."""
     out = BytesIO()
-    Image.frombytes(page.mode, page.size, page.tobytes()).save(out, "JPEG", quality=75, subsampling=0)  # no comment
+    # the copy drops any JPEG comment
+    Image.frombytes(page.mode, page.size, page.tobytes()).save(out, "JPEG", quality=75, subsampling=0)
     return out.getvalue()
 
 
 def write_pdf(file: BinaryIO, pages: Iterable[tuple[bytes, Size | None]], count: int) -> None:
-    """Each page is a JPEG or from `as_g4`, with its size; without one it has 300 dpi.
+    """Write a PDF of `count` image pages to `file`.
 
-    Page by page: a PDF library would keep all pictures in memory, and add objects of its own.
+    Each page is a JPEG or the result of `as_g4`, with its size in points, or None for its size at 300 dpi. Pages are
+    written one at a time: a PDF library would keep all images in memory, and add objects of its own.
     """
     offsets: list[int] = []
 

@@ -14,17 +14,17 @@ _KANA_NAME = re.compile(rf"(?:^|[^{HIRAGANA}])(?P<kana>[{HIRAGANA}]{{3,}})$")
 _MIXED_NAME = re.compile(rf"[のはがをにと]?(?P<name>[{HIRAGANA}]{{2,5}}[山森丘台坂橋])$")  # どんぐり山
 _PARTICLE = re.compile("から|より|では|には|[のはがをにともへやで]")
 _CLAUSE_END = re.compile("(?:[のはがをにともへやでたるいなてず]|から|より|まで|など|および|ある|べき|らば|えば)$")
-# What says which kind of school is meant, or how many, and not which one.
+# Words that describe a kind or a number of schools without identifying one.
 _NO_NAME = re.compile(
     ".*(?:[区市町村都道府県私公国][立内外営]|当該|認可外?|認証|認定|無認可|民間|民営|委託|直営|対象|該当|近隣|地域|地元|管内|関係|規模|"
     "事業所内|企業内|院内|主導型|連携型|出身|予定|指定|志望|制|在籍|在園|通学|先|元|[各全同本某他両当]|[0-9]+[校園]?|学校|幼稚園|保育園|保育所|[年月日時]|"
     "一部|複数|現在|今回|場合|年度|以降|[夜昼]間|病児|休日)|[小中〇]+|[一-鿿]"
 )
-_REACH = 16  # letters before the kind of school
+_REACH = 16  # letters searched for a name before a word such as 小学校
 
 
 def schools(text: str) -> Iterator[Span]:
-    """Yield each school that a folded text names, with its kind: 石神井東中学校, but not 区立中学校."""
+    """Yield the span of each school named in a normalized text, with its suffix: 石神井東中学校, but not 区立中学校."""
     for school in _SCHOOL.finditer(text):
         end = school.start() - text.endswith(" ", 0, school.start())
         before = text[max(0, end - _REACH) : end]

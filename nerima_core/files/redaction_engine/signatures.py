@@ -1,7 +1,7 @@
 """Finds the rest of a signature that a black box covers only in part.
 
-The OCR reads neat handwriting as letters, often wrong ones. That is no unread ink, and need not be a known name.
-So a signature is told by its place: a few letters that go on from a box and end without becoming a sentence.
+The OCR reads neat handwriting as letters, often wrong ones, so it is neither unread ink nor necessarily a known name. A
+signature is therefore recognised by position: a few letters that adjoin a box and do not form a sentence.
 """
 
 import re
@@ -20,7 +20,7 @@ from nerima_core.files.redaction_engine.word_search import Hit, hit_at
 _WIDEST_GAP = 4.5  # times a letter's size: the OCR may have skipped one of several spaced letters
 _USUAL_NAME = 4  # letters; the first three of them often make a name too
 _NAME_PART = re.compile(f"[{KANJI}{KATAKANA}{HIRAGANA}A-Za-z]{{1,6}}|[A-Za-z]{{1,20}}")
-_INFLECTED = re.compile(f"[{KANJI}][{HIRAGANA}]")  # as 隣に住む is, and no family name
+_INFLECTED = re.compile(f"[{KANJI}][{HIRAGANA}]")  # matches prose such as 隣に住む, but no family name
 _CAPTION_ENDINGS = frozenset("地欄名者等")
 _CLOSING = re.compile("印|様|殿|さん|氏")
 _POST = re.compile(
@@ -32,7 +32,10 @@ _GRAMMAR = re.compile(
 
 
 class _Letter(NamedTuple):
-    """The box is turned so that the line runs from left to right."""
+    """A character of the page, and whether a black box covers it.
+
+    `box` is rotated so that the line runs to the right.
+    """
 
     place: int
     text: str
@@ -41,7 +44,7 @@ class _Letter(NamedTuple):
 
 
 def uncovered_parts(layout: Layout, black: Sequence[Box]) -> list[Hit]:
-    """Return the legible parts of signatures on a scan."""
+    """Return the still legible parts of signatures that the `black` boxes partly cover. Only OCR pages are searched."""
     if layout.page.how != "ocr" or not black:
         return []
     lexicon = Lexicon()
@@ -60,7 +63,10 @@ def uncovered_parts(layout: Layout, black: Sequence[Box]) -> list[Hit]:
 
 
 def _lines(layout: Layout, black: Sequence[Box]) -> Iterator[list[_Letter]]:
-    """Yield the unbroken stretches of letters that have a covered one. Handwriting need not keep to a printed row."""
+    """Yield each unbroken run of letters that includes a letter under a black box.
+
+    Runs are built from positions, because handwriting need not follow a printed row.
+    """
     page = layout.page
     covered = {place for place in layout.cell_at if any(box.holds(*page.characters[place].box.middle) for box in black)}
     for turn in sorted({layout.cell_at[place].turn for place in covered}):
@@ -107,7 +113,10 @@ def _gap(last: _Letter, letter: _Letter) -> float:
 
 
 def _neighbours(run: list[_Letter], before: str, after: str) -> Iterator[tuple[list[_Letter], str]]:
-    """Yield the legible letters next to each covered text, without a label, and the name that both would make."""
+    """Yield the part of an uncovered run that adjoins the covered text `before` or `after` it, without labels.
+
+    Each part comes with the name that it would form with that covered text.
+    """
     if before:
         end = next((cut for cut in range(len(run)) if _is_caption(_text(run[cut:]))), len(run))
         yield run[:end], before + _text(run[:end])
@@ -136,7 +145,7 @@ def _is_part_of_name(rest: str, whole: str, lexicon: Lexicon) -> bool:
         return False
     if rest.isascii():
         return whole[0].isascii() and whole[-1].isascii()
-    # Misread letters fall apart into words of one letter, where a printed remark has longer ones.
+    # The dictionary splits misread letters into one-letter words, whereas a printed remark has longer words.
     is_remark = lexicon.is_ordinary(rest, 0, len(rest)) and lexicon.words(rest)[0].end > 1
     is_beside_full_name = len(whole) > _USUAL_NAME and lexicon.split(whole.replace(rest, "", 1))
     return not (is_remark or is_beside_full_name)

@@ -1,4 +1,4 @@
-"""The pages of a PDF, a JPEG or a TIFF, behind one interface. For use inside the limited process only."""
+"""One interface to the pages of a PDF, a JPEG or a TIFF. Use it only inside the resource-limited subprocess."""
 
 import ctypes
 import subprocess
@@ -21,7 +21,7 @@ from nerima_core.files.redaction.marks import transformed
 from nerima_core.files.redaction_engine.geometry import Box, Size
 
 _LONGEST, _SHORTEST = 5100, 10  # points; A3 scanned at 300 dpi and saved as 72 dpi is 4,961 long
-_MOST_DOTS = 40_000_000  # of a drawing: A2 at 300 dpi; a larger page is drawn more coarsely
+_MOST_DOTS = 40_000_000  # pixels of a rendered page: A2 at 300 dpi; a larger page gets a lower resolution
 _A4, _A3 = 841.89, 1190.55  # their longer sides
 _INFLATED = 256 * 1024**2
 _CLOSE_ON_EXEC = 1  # MFD_CLOEXEC
@@ -30,13 +30,16 @@ _TURNS = {90: Image.Transpose.ROTATE_270, 180: Image.Transpose.ROTATE_180, 270: 
 
 
 class PageSource:
-    """An open original. Pages are numbered from 1."""
+    """Base class for an open PDF or image file whose pages can be measured and rendered. Pages are numbered from 1."""
 
     def __init__(self, name: str, count: int) -> None:
         self.name, self.count = name, count
 
     def size(self, number: int) -> Size:
-        """Of the page as a viewer shows it."""
+        """Return the page's size in points, as a viewer shows it.
+
+        Raises FileRefused if the page does not exist or its size is out of range.
+        """
         if not 1 <= number <= self.count:
             raise FileRefused(f"「{self.name}」に{number}ページはありません（全{self.count}ページ）。")
         size = self._size(number)
@@ -49,7 +52,7 @@ class PageSource:
         return Size(round(size.width, 2), round(size.height, 2))
 
     def resolution(self, number: int, dpi: float) -> float:
-        """`dpi`, or less for a very large page."""
+        """Return the resolution at which to render the page: `dpi`, or less for a very large page."""
         size = self.size(number)
         return min(dpi, 72 * sqrt(_MOST_DOTS / (size.width * size.height)))
 
@@ -58,7 +61,7 @@ class PageSource:
         raise NotImplementedError
 
     def draw(self, numbers: Sequence[int], dpi: float, *, colour: bool) -> Iterator[Image.Image]:
-        """The pages, in RGB or grey, one at a time."""
+        """Render the numbered pages one at a time, in RGB or greyscale."""
         raise NotImplementedError
 
     def _size(self, number: int) -> Size:
@@ -66,27 +69,33 @@ class PageSource:
 
 
 class PdfSource(PageSource):
-    """Drawn by poppler, with annotations and form fields."""
+    """The pages of a PDF, rendered by poppler with their annotations and form fields."""
 
     def __init__(self, name: str, pdf: pikepdf.Pdf, file: IO[bytes]) -> None:
         self.pdf, self.pages, self._file = pdf, list(pdf.pages), file
         super().__init__(name, len(self.pages))
 
     def shown(self, number: int) -> Box:
-        """The part of the sheet that a viewer shows, in the places of `Painting` (y upwards, so `top` is the lower)."""
+        """Return the page's visible area (its crop box) in the coordinates of `Painting`.
+
+        The y axis points upwards, so `top` is the lower edge.
+        """
         page = self.pages[number - 1]
         matrix = sheet_matrix(page)
         media, crop = transformed(matrix, page.mediabox), transformed(matrix, page.cropbox)
         return Box(*(crop.within(media) if any(map(float, page.cropbox)) else media).sides)
 
     def verify(self, number: int) -> None:
-        """poppler would draw what it can of a damaged page, and say nothing."""
+        """Read the page's content streams so that damage raises an error. poppler would silently render what it can."""
         contents: Any = self.pages[number - 1].obj.get("/Contents", [])
         for stream in [contents] if isinstance(contents, pikepdf.Stream) else contents:
             stream.read_bytes()
 
     def draw(self, numbers: Sequence[int], dpi: float, *, colour: bool) -> Iterator[Image.Image]:
-        """One pdftoppm for each stretch of pages; it ignores /UserUnit, so the resolution makes up for that."""
+        """Render the pages with one pdftoppm call for each consecutive range.
+
+        pdftoppm ignores /UserUnit, so the resolution is scaled to compensate.
+        """
 
         if [number for number in numbers if self._trim(number)]:
             self._rewrite()
@@ -104,8 +113,11 @@ class PdfSource(PageSource):
                     yield self._next(cast(IO[bytes], drawing.stdout), number, dpi, "RGB" if colour else "L")
 
     def _trim(self, number: int) -> bool:
-        """Cut a CropBox that reaches beyond the sheet, of which poppler would draw more than other viewers."""
-        self.size(number)  # refuses a page that is not there
+        """Clip the page's CropBox if it is larger than the MediaBox, and return whether it was.
+
+        poppler would otherwise render more of the page than other viewers.
+        """
+        self.size(number)  # raises FileRefused if the page does not exist
         page = self.pages[number - 1]
         media, crop = (transformed((1, 0, 0, 1, 0, 0), box) for box in (page.mediabox, page.cropbox))
         if is_beyond := crop.width > media.width + 0.1 or crop.height > media.height + 0.1:
@@ -113,7 +125,7 @@ class PdfSource(PageSource):
         return is_beyond
 
     def _rewrite(self) -> None:
-        self._file = _memory_file()  # it goes with the process
+        self._file = _memory_file()  # freed when the process ends
         self.pdf.save(cast(BinaryIO, self._file), stream_decode_level=pikepdf.StreamDecodeLevel.none)
         self._file.flush()
 
@@ -122,7 +134,7 @@ class PdfSource(PageSource):
         columns, rows = map(int, sides.split())
         dots, size = self.resolution(number, dpi) / 72, self.size(number)
         if max(abs(columns - size.width * dots), abs(rows - size.height * dots)) > 2:
-            raise BrokenFile(self.name)  # poppler sees another page than we do: boxes would miss their places
+            raise BrokenFile(self.name)  # poppler's page size differs from ours, so redaction boxes would be misplaced
         return Image.frombytes(mode, (columns, rows), stream.read(columns * rows * len(mode)))
 
     def _unit(self, number: int) -> float:
@@ -153,12 +165,12 @@ class PictureSource(PageSource):
             raise TooManyPages(name, self.count, MAX_PAGES)
 
     def verify(self, number: int) -> None:
-        """Decodes it."""
+        """Decode the page's image so that damaged data raises an error."""
         self._picture.seek(self._frames[number - 1][0])
         self._picture.load()
 
     def draw(self, numbers: Sequence[int], dpi: float, *, colour: bool) -> Iterator[Image.Image]:
-        """Upright, on white, and with square dots."""
+        """Render the pages with the EXIF rotation applied, on a white background and with square pixels."""
         for number in numbers:
             dots, size = self.resolution(number, dpi) / 72, self.size(number)
             self.verify(number)
@@ -173,7 +185,10 @@ class PictureSource(PageSource):
 
 @contextmanager
 def source_of(name: str, content: bytes) -> Iterator[PageSource]:
-    """Told by the content. It changes settings of the libraries for the whole process. Raises FileRefused."""
+    """Open the file as a PDF or an image, judging by its first bytes. Raises FileRefused.
+
+    This changes process-wide settings of pikepdf, Pillow and `warnings`.
+    """
     if content.startswith(b"%PDF-"):
         pikepdf.settings.set_qpdf_limits(flate_max_memory=_INFLATED, run_length_max_memory=_INFLATED)
         original = opened(name, BytesIO(content), MAX_PAGES, takes_restricted=True)
@@ -184,7 +199,7 @@ def source_of(name: str, content: bytes) -> Iterator[PageSource]:
     elif content.startswith((b"\xff\xd8\xff", *_TIFF)):
         ImageFile.LOAD_TRUNCATED_IMAGES = False  # printing switches it on
         warnings.simplefilter("ignore")
-        if content.startswith(_TIFF):  # Pillow only warns of a list of pages that is cut short
+        if content.startswith(_TIFF):  # Pillow only warns if a TIFF's list of pages is truncated
             warnings.filterwarnings("error", "(?i).*(corrupt|truncated)")
         with Image.open(BytesIO(content), formats=["JPEG", "TIFF"]) as picture:
             yield PictureSource(name, picture)
@@ -195,23 +210,30 @@ def source_of(name: str, content: bytes) -> Iterator[PageSource]:
 
 
 def _memory_file() -> IO[bytes]:
-    """From the C library: a Python that was built for older systems, such as conda's, has no `os.memfd_create`."""
+    """Open an anonymous in-memory file.
+
+    It calls the C library, because a Python built for older systems, such as conda's, has no `os.memfd_create`.
+    """
     return open(ctypes.CDLL(None).memfd_create(b"pdf", _CLOSE_ON_EXEC), "w+b")
 
 
 def is_grey(picture: Image.Image) -> bool:
-    """Whether an RGB picture has no colour at all."""
+    """Return whether every pixel of an RGB image is a shade of grey."""
     red, green, blue = picture.split()
     return not any(ImageChops.difference(green, band).getbbox() for band in (red, blue))
 
 
 def turn_picture(picture: Image.Image, turn: int) -> Image.Image:
-    """Clockwise."""
+    """Return the image rotated clockwise by `turn` degrees, a multiple of 90."""
     return picture.transpose(_TURNS[turn % 360]) if turn % 360 else picture
 
 
 def _paper(picture: Any) -> Size:
-    """A fax has fewer dots down than across; a camera states no resolution or a screen's, and gets the length of A4."""
+    """Return the image's page size in points, derived from its stated resolution.
+
+    A fax has a lower vertical than horizontal resolution. A camera states no resolution or a screen's, so its image is
+    scaled to the length of A4.
+    """
     tags = getattr(picture, "tag_v2", {})
     columns, rows = (
         tags.get(ExifTags.Base.ImageWidth, picture.width),

@@ -1,4 +1,7 @@
-"""墨塗りの候補: what may be somebody else's personal data. A clerk decides on each, and looks for what is missed."""
+"""Suggests what to black out (墨塗りの候補): text that may be a third party's personal data.
+
+A clerk decides on each suggestion, and checks the pages for anything missed.
+"""
 
 import re
 import unicodedata
@@ -18,24 +21,27 @@ from nerima_core.files.redaction_engine.lexicon import Lexicon
 _SHORT = 14  # characters: a shorter cell may be a value of its own, though it seems to run on
 _IN_KANJI = re.compile(f"[{patterns.KANJI} ]{{3,6}}")
 DOUBTS = _BARE_PLACE, _PART_OF_TITLE, _REQUESTERS = "番地のない地名", "団体名・法令名の一部", "請求者本人の情報"
-_ENTRY = 80  # characters from a name to its date of birth or number, at most
+_ENTRY = 80  # maximum characters from a name to its date of birth or number
 
 
 class SuggestionKind(models.TextChoices):
-    """Where two overlap, the earlier one has the characters."""
+    """The kind of personal data in a suggestion. Where two overlap, the kind listed first keeps the characters."""
 
-    NUMBER = "number", "記号・番号"  # its label tells it from a telephone number
+    NUMBER = "number", "記号・番号"  # before PHONE: its label distinguishes it from a telephone number
     PHONE = "phone", "電話番号"
     EMAIL = "email", "メールアドレス"
     MY_NUMBER = "my_number", "個人番号"
     BIRTH_DATE = "birth_date", "生年月日"
     ADDRESS = "address", "住所"
     NAME = "name", "氏名"
-    INK = "unread_ink", "印影・署名の可能性"  # it has no characters
+    INK = "unread_ink", "印影・署名の可能性"  # unread ink, which has no characters
 
 
 class Known(NamedTuple):
-    """What the case knows of each party: names (a space between their halves), addresses, numbers, mail domains."""
+    """The known details of the requester, staff and third parties: names, addresses, numbers and email domains.
+
+    A name has a space between surname and given name.
+    """
 
     requester: Sequence[str] = ()
     staff: Sequence[str] = ()
@@ -44,9 +50,11 @@ class Known(NamedTuple):
 
 
 class Suggestion(NamedTuple):
-    """`page` is an index into the pages that were given; there is one box for each line, and for a name's reading.
+    """A suggested redaction on one page.
 
-    `note` tells the clerk that the reading is included, or why it is likely no personal data (one of `DOUBTS`).
+    `page` is an index into the pages that were given. `boxes` has one box for each line, plus those of a name's
+    reading. `note` tells the clerk that the reading is included, or why the text is likely not personal data (one of
+    `DOUBTS`).
     """
 
     page: int
@@ -62,18 +70,21 @@ class Suggestion(NamedTuple):
 class _Find(NamedTuple):
     kind: SuggestionKind
     places: tuple[int, ...]
-    text: str  # folded, with its spaces
+    text: str  # normalized, but with its spaces
     doubt: str = ""
 
 
 def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
-    """In reading order. A name that is found on one page is looked for on all; requester and staff are left out."""
+    """Return the suggested redactions for the pages, in reading order.
+
+    A name found on one page is searched for on all. The known details of the requester and the staff are left out.
+    """
     lexicon = Lexicon()
     parties = _Parties(known, lexicon)
     years = (patterns.year_of(date) for page in pages for date in patterns.DATE.finditer(Layout(page).letters))
     latest = max((year for year in years if year < 2100), default=0)
     found = []
-    for at, page in enumerate(pages):  # a layout is made twice rather than kept: there may be 500
+    for at, page in enumerate(pages):  # each Layout is built twice to save memory: there may be 500 pages
         progress.report(at, 2 * len(pages))
         layout = Layout(page)
         found.append(_with_spaced(list(_finds(layout, latest, lexicon)), layout, (), lexicon))
@@ -96,7 +107,7 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
             if one.kind is SuggestionKind.NAME
             for reading in word_search.readings(layout, hits[one])
         )
-        included = {place for reading in kana for place in reading.places}  # decided with their names
+        included = {place for reading in kana for place in reading.places}  # a reading is part of its name's suggestion
         for one, hit in hits.items():
             if not included.issuperset(one.places):
                 boxes, reading = (
@@ -109,7 +120,7 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
 
 
 class _Parties:
-    """Tells the requester's and the staff's own words from those of others."""
+    """Distinguishes the requester's and the staff's names and details from those of third parties."""
 
     def __init__(self, known: Known, lexicon: Lexicon) -> None:
         def halves(people: Iterable[str]) -> list[tuple[str, ...]]:
@@ -122,7 +133,7 @@ class _Parties:
         self.wanted |= {word for word in withheld if names.fullness(word, (), lexicon)}
         self.readings = {reading for _, reading in known.withheld}
         self._whole = {"".join(name) for name in requester + staff if len(name) > 1 or len(name[0]) > 3}
-        # Half a name means the requester, whose record it is.
+        # A surname or given name alone also counts for the requester, since the record is about them.
         self._names = {jaconv.hira2kata(word) for word in self._whole.union(*requester)}
         self._spellings = {spell(name) for name in self._whole for spell in (jaconv.hira2kata, jaconv.kata2hira, str)}
         self._requester = {"".join(name) for name in requester} & self._whole
@@ -131,7 +142,10 @@ class _Parties:
         self._others = [folded(one) for one in known.third_parties if re.search(r"[\d@]", folded(one))]
 
     def places(self, layout: Layout, *, only_requester: bool = False) -> set[int]:
-        """Where the whole names stand, unless they are only the beginning of somebody else's."""
+        """Return the indexes of the page's characters that spell the full name of the requester or a staff member.
+
+        A match that is only the beginning of a longer name is skipped.
+        """
         letters = set(layout.letters)
         whole = self._requester if only_requester else self._spellings
         spellings = [name for name in whole if letters.issuperset(name)]
@@ -146,7 +160,9 @@ class _Parties:
         }
 
     def details(self, layout: Layout) -> Iterator[_Find]:
-        """The addresses and numbers of third parties, as the case has them, and the readings of their names."""
+        """Yield the occurrences on the page of third parties' known addresses and numbers, and of their names'
+        readings.
+        """
         for reading in sorted(self.readings | word_search.spoken(layout, self.wanted)):
             hits = word_search.occurrences(layout, reading, is_reading=True)
             yield from (_Find(SuggestionKind.NAME, hit.places, folded(hit.text)) for hit in hits)
@@ -163,10 +179,10 @@ class _Parties:
                 yield from _found(kind, passage, (match.span() for match in matches))
 
     def is_own(self, find: _Find, page: PageText) -> bool:
-        """Whether it is the requester's, the staff's or the office's."""
+        """Return whether the found name or detail belongs to the requester, a staff member or the municipality."""
         if find.kind is SuggestionKind.NAME:
             name, first = find.text.replace(" ", ""), find.places[0]
-            if name in self._staff:  # a ward's staff has every common surname: so may a neighbour
+            if name in self._staff:  # the staff have every common surname, so this may still be a private person
                 before = folded("".join(one.text for one in page.characters[max(0, first - 8) : first]))
                 if name not in self.wanted and not names.is_private_person(before):
                     return True
@@ -174,12 +190,16 @@ class _Parties:
         text = _plain(find.text)
         if find.kind is SuggestionKind.EMAIL:
             return any(text == own or text.endswith((f"@{own}", f".{own}")) for own in self._own)
-        is_part = find.kind is SuggestionKind.ADDRESS and len(text) > 6 and not text[0].isdecimal()  # without its city
+        # an address written without its city
+        is_part = find.kind is SuggestionKind.ADDRESS and len(text) > 6 and not text[0].isdecimal()
         return any(text == own or (is_part and own.endswith(text)) for own in self._own)
 
 
 def _with_owner(finds: Sequence[_Find], layout: Layout, requester: Collection[int]) -> list[_Find]:
-    """A date of birth or a number is doubtful in the requester's own entry: in the name's row, or after a label."""
+    """Return the finds, with a note on each date of birth or ID number that seems to be the requester's own.
+
+    That is one that closely follows the requester's name, in the same row or after a label.
+    """
     others = {at for one in finds if one.kind is SuggestionKind.NAME for at in one.places}
 
     def is_requesters(first: int) -> bool:
@@ -206,7 +226,10 @@ def _plain(text: str) -> str:
 
 
 def _passages(layout: Layout) -> Iterator[tuple[Passage, bool]]:
-    """Each passage, and the lines of a wrapped one by themselves, as the join is a guess; whether words are whole."""
+    """Yield each passage, and whether its words can be assumed to be unbroken.
+
+    The lines of a wrapped passage are also yielded separately, because joining them is a guess.
+    """
     for passage in layout.passages:
         yield passage, True
         if len(passage.cells) > 1:
@@ -224,7 +247,10 @@ def _names(passage: Passage, spans: Iterable[patterns.Span], lexicon: Lexicon) -
 
 
 def _with_spaced(finds: list[_Find], layout: Layout, known: Collection[str], lexicon: Lexicon) -> list[_Find]:
-    """Spaced names too. Upright ones side by side replace what was read across them, unless that is as good a name."""
+    """Return the finds plus the names that are letter-spaced or written at right angles to the lines.
+
+    Vertical names side by side replace what was read across them, unless that looks as much like a full name.
+    """
 
     def found_in(passages: Iterable[Passage]) -> Iterator[_Find]:
         for one in passages:
@@ -267,7 +293,10 @@ def _finds(layout: Layout, latest_year: int, lexicon: Lexicon) -> Iterator[_Find
 
 
 def _value(kind: SuggestionKind, text: str, start: int, lexicon: Lexicon) -> Iterator[patterns.Span]:
-    """What a field holds up to the next label, if it can be of its kind: the OCR may have spoilt its form."""
+    """Yield the span of a form field's value, from `start` to the next label, if it is plausible for `kind`.
+
+    The check is loose, because the OCR may have garbled the value.
+    """
     parts = re.compile(r"[^ ]+").finditer(text, start)
     end = next((word.start() for word in parts if fields.is_label(word[0].partition(":")[0])), len(text))
     value = text[start:end].rstrip()
@@ -292,7 +321,10 @@ def _repeats(layout: Layout, known: set[str], lexicon: Lexicon) -> Iterator[_Fin
 
 
 def _resolved(finds: Iterable[_Find], page: PageText, without: Iterable[int] = ()) -> list[_Find]:
-    """Each character once: finds of one kind that overlap become one, and so do the two halves of a name."""
+    """Merge overlapping finds so that each character belongs to at most one, leaving out the characters in `without`.
+
+    An adjacent surname and given name are merged too.
+    """
     taken, resolved, order = set(without), [], list(SuggestionKind)
     groups: dict[tuple[SuggestionKind, int], list[_Find]] = {}
     for find in finds:
@@ -307,7 +339,8 @@ def _resolved(finds: Iterable[_Find], page: PageText, without: Iterable[int] = (
         text = longest.text if is_whole else folded("".join(page.characters[at].text for at in places))
         if is_whole or (len(places) > 1 and any(map(str.isalnum, text))):
             taken.update(places)
-            doubt = min(one.doubt for one in group if one.places == longest.places)  # none, if one finder has none
+            # empty if any finder had no reservation
+            doubt = min(one.doubt for one in group if one.places == longest.places)
             resolved.append(_Find(longest.kind, longest.places if is_whole else places, text, doubt))
     return _paired(sorted(resolved, key=lambda one: one.places), page)
 

@@ -1,4 +1,4 @@
-"""The characters that a PDF page states itself, and whether it shows writing besides them."""
+"""Extracts the text layer of a PDF page, and determines whether the page shows any writing that is not in it."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -18,18 +18,21 @@ from nerima_core.files.redaction_engine.geometry import Box, Rule, bounding_box
 from nerima_core.files.redaction_engine.sources import PdfSource
 
 _DPI = 100
-_RULE = 7  # dots to each side: a straight edge of 4 mm is no stroke of a letter
-_WRITTEN = 0.06  # of a window's dots are edges, the rules left out
+_RULE = 7  # pixels to each side: a straight edge of 4 mm is no stroke of a letter
+_WRITTEN = 0.06  # a window has writing if this share of its pixels are edges, not counting ruled lines
 _MARGIN, _SHORTEST_RULE = 0.5, 9  # points
-# ASCII, signs, kana and 漢字. A font without a table of its characters gives anything else.
+# ASCII, symbols, kana and kanji. Anything else comes from a font without a Unicode mapping.
 _SENSIBLE = re.compile("[ -~¥§°±×÷\u2010-\u9fff\uf900-\ufaff\ufe00-\uffef\U00020000-\U0003ffff\U000e0100-\U000e01ef]+")
-_RADICAL = re.compile("[\u2027\u2e80-\u2fdf]")  # a font has one glyph for it and for the 漢字 that was typed
+_RADICAL = re.compile("[\u2027\u2e80-\u2fdf]")  # a font may map a kanji's glyph to the radical that looks the same
 _SENSELESS = re.compile("[\x00-\x1f\x7f-\x9f\ue000-\uf8ff\ufffd]")
 
 
 @dataclass(frozen=True)
 class TextLayer:
-    """`shown` is painted as text; `recognised` is a scanner's guess, lying unseen under or over its picture."""
+    """The characters and ruled lines extracted from a PDF page.
+
+    `shown` is the visible text. `recognised` is a scanner's OCR text, which lies unseen under or over the page's image.
+    """
 
     shown: Sequence[Character] = ()
     recognised: Sequence[Character] = ()
@@ -38,13 +41,14 @@ class TextLayer:
 
 
 class _InkFont(Font):
-    """Boxes that hold the ink: by the descent that a font declares, the tops of its 漢字 may stand out."""
+    """A font whose glyph boxes cover all the ink. Boxes based on the declared descent can miss the tops of kanji."""
 
     def _glyph(self, code: int) -> Glyph:
         glyph = super()._glyph(code)
         if self.is_vertical:
             return glyph
-        if "/CharProcs" in self.spec:  # its box is that of the ink: a black 一 could be read
+        # A Type 3 glyph's box is only its ink, so a blacked-out 一 would still be readable.
+        if "/CharProcs" in self.spec:
             em = glyph.advance * (2 if "ｦ" <= glyph.text <= "ﾟ" else 1)
             square = bounding_box([Box(*glyph.sides), Box(0.0, -0.12 * em, glyph.advance, 0.87 * em)])
             return glyph._replace(sides=square) if square.height < 1.2 * em else glyph
@@ -53,17 +57,17 @@ class _InkFont(Font):
 
 
 class _Painting(Painting):
-    """With every annotation that a viewer draws."""
+    """A `Painting` (the marks that a PDF page draws) that includes every annotation that a viewer shows."""
 
     font_class = _InkFont
 
     def is_read(self, annotation: Any) -> bool:
-        """A pop-up is closed on paper."""
+        """Return whether to include the annotation. Hidden ones are skipped, and so are pop-ups, which do not print."""
         return annotation.get("/Subtype") != "/Popup" and not is_hidden(annotation)
 
 
 def text_layer(source: PdfSource, number: int, fonts: dict[object, Font]) -> TextLayer:
-    """`fonts` is shared by the pages of the file."""
+    """Extract the characters and ruled lines of a PDF page. `fonts` is a cache shared by the pages of the file."""
     page = source.pages[number - 1]
     painting = _Painting.of(page, source.pdf, fonts)
     images = [mark.pieces[0] for mark in painting.marks if mark.kind is MarkKind.IMAGE and not mark.unmasked]
@@ -84,19 +88,19 @@ def text_layer(source: PdfSource, number: int, fonts: dict[object, Font]) -> Tex
 
 
 def erase(picture: Image.Image, characters: Iterable[Character], dots: float, colour: int) -> None:
-    """Paint over the characters, in a picture of so many dots a point."""
+    """Paint over the characters' boxes in the image with `colour`. `dots` is the number of pixels per point."""
     for one in characters:
         left, top, right, bottom = map(round, one.box.scaled(dots, dots).grown(1))
         picture.paste(colour, (left, top, right, bottom))
 
 
 def is_blank(picture: Image.Image) -> bool:
-    """Whether a grey picture of about 200 dpi shows nothing but dust."""
+    """Return whether a greyscale image of about 200 dpi shows nothing but dust."""
     return rasters.busy(rasters.edges(picture.reduce(2)), _WRITTEN / 2).getbbox() is None
 
 
 def _rules(painting: Painting, shown: Box) -> list[Rule]:
-    """Thin shapes, and the sides of larger ones."""
+    """Return the page's ruled lines: thin shapes and the sides of larger ones. Return `[]` if there are too many."""
     rules = set()
     for piece in (
         one for mark in painting.marks if mark.kind in (MarkKind.PLAIN, MarkKind.OUTLINE) for one in mark.pieces
@@ -111,7 +115,10 @@ def _rules(painting: Painting, shown: Box) -> list[Rule]:
 
 
 def _draws_more(painting: Painting, page: pikepdf.Page) -> bool:
-    """Pictures, outlines, patterns, or annotations, for which a viewer may make up an appearance."""
+    """Return whether the page may draw more than text and plain shapes: images, outlines, patterns or annotations.
+
+    Any annotation but a link counts, because a viewer may generate an appearance for it.
+    """
     return (
         painting.is_unclear
         or bool(painting.placeless_images)
@@ -121,7 +128,7 @@ def _draws_more(painting: Painting, page: pikepdf.Page) -> bool:
 
 
 def _shows_more(source: PdfSource, number: int, characters: Sequence[Character]) -> bool:
-    """Whether the drawn page has something like writing beside these characters and its rules."""
+    """Render the page, and return whether it seems to have writing other than these characters and ruled lines."""
     (page,) = source.draw([number], _DPI, colour=False)
     edges = rasters.edges(page)
     rules = [rasters.at_least(edges.filter(ImageFilter.BoxBlur(reach)), 255) for reach in ((_RULE, 0), (0, _RULE))]
@@ -131,7 +138,10 @@ def _shows_more(source: PdfSource, number: int, characters: Sequence[Character])
 
 
 def _characters(pieces: Sequence[Piece], source: PdfSource, number: int) -> Iterator[Character]:
-    """Those on the visible part of the page, once each: a word processor prints bold letters twice."""
+    """Yield a Character for each piece of text on the visible part of the page.
+
+    Overprinted duplicates are skipped, because word processors print bold letters twice.
+    """
     shown, size = source.shown(number), source.size(number)
     line, run = 0, list[Box]()
     seen: set[tuple[str, int, int]] = set()
@@ -149,7 +159,7 @@ def _characters(pieces: Sequence[Piece], source: PdfSource, number: int) -> Iter
 
 
 def _goes_on(run: Sequence[Box], box: Box) -> bool:
-    """Whether the box follows the run closely, in the direction that the run has so far."""
+    """Return whether the box closely follows the run of characters, in the direction that the run has so far."""
     last = run[-1]
     em = max(last.width, last.height, box.width, box.height)
     x, y = (end - start for start, end in zip(last.middle, box.middle, strict=True))

@@ -18,14 +18,14 @@ from nerima_core.files.redaction_engine.patterns import HIRAGANA, KANJI, KATAKAN
 _K = f"[{KANJI}]"
 _A = f"[{KATAKANA}]"
 _H = f"[{HIRAGANA}]"
-# Whatever stands before one of these is a name, unless it is a common noun.
+# Whatever precedes one of these is a name, unless it is a common noun.
 _HONORIFICS = (
     "さん(?!ざん|かく|せい)|さま(?!ざま|ざ|よ)|ちゃん(?!と[しやで])|くん(?!だ[りん])|氏(?![名族])|"
     "(?<![宮神御沈])殿(?!堂)|(?<![諸主暴])君(?![主臨]|が代)|"
     "(?<![同仕態模多異皆客各両])様(?![式子々態相])"
 )
 _PERSONAL_POSTS = "主事|主任|主査|教諭|保育士|保健師|先生"
-# The name of a section or a field of work may stand between a surname and one of these: 山田収納課長.
+# The name of a section or a field of work may come between a surname and one of these: 山田収納課長.
 _RANKS = "副?[係課部]長|次長|室長|局長"
 # These follow ordinary words so often that the word must look like a name.
 _OTHER_TITLES = (
@@ -50,16 +50,19 @@ _KANA = re.compile(rf"(?:(?P<surname>{_IN_KANJI}) ?)?(?P<name>(?:{_H}{{2,5}} )?{
 _EARLIER_NAME = re.compile(".*(?:さん|ちゃん|くん)[とやのがはにを]")
 _PARTICLE = re.compile("^っ?て|から|より|では|には|とは|[のはがをにともへやで]")
 _FACILITY = re.compile("[都道府県市区町村]|学校|[小中]学|保育|幼稚|図書|児童|事務所|出張|相談所|地[区域]|病院")
-_LIKE_CLAUSES = re.compile("[はかひまりれ]な|[ゆまあめれ]い|(?:は|かお|みの)る|しの|[あさ]や")  # given names
+# given names that look like the end of a clause
+_LIKE_CLAUSES = re.compile("[はかひまりれ]な|[ゆまあめれ]い|(?:は|かお|みの)る|しの|[あさ]や")
 _POLITE_WORD = re.compile(
     "(?:たく|みな|[おご](?:かあ|とう|ば|じ|ばあ|じい|にい|ねえ|こ|く|つかれ|かげ|たがい|きゃく|まわり))$"
 )
 _LONGEST_NAME = 8
-_REACH = 24  # letters before a title
+_REACH = 24  # letters searched for a name before a title
 
 
 class TitledName(NamedTuple):
-    """The name is `text[start:end]`, and its title runs on to `title_end`."""
+    """The offsets of a name and its title in a text: the name is `text[start:end]`, and the title ends
+    at `title_end`.
+    """
 
     start: int
     end: int
@@ -67,7 +70,10 @@ class TitledName(NamedTuple):
 
 
 def titled_names(text: str, lexicon: Lexicon) -> Iterator[TitledName]:
-    """Yield the names in a folded text. The dictionary, if it is installed, adds the rare ones."""
+    """Yield each name that precedes an honorific or a title in a normalized text.
+
+    The dictionary, if it is installed, adds rare names.
+    """
     for title in _TITLE.finditer(text):
         end = title.start() - text.endswith(" ", 0, title.start())
         before = text[max(0, end - _REACH) : end]
@@ -82,13 +88,13 @@ def has_title(text: str, end: int) -> bool:
 
 
 def _in_kanji(before: str, kind: str, lexicon: Lexicon) -> str:
-    """Return the name with which `before` ends, or ""."""
+    """Return the kanji name at the end of `before`, or "". `kind` is the kind of title that follows."""
     written = _WRITTEN.search(before)
     if not written:
         return ""
     first = written["first"] or ""
     last = written["last"]
-    if len(last) == 1 and before[:-1].endswith(("お", "ご")):  # お孫さん
+    if len(last) == 1 and before[:-1].endswith(("お", "ご")):  # a polite noun such as お孫さん
         return ""
     for surname in _endings(first):
         if _is_surname(surname, lexicon) and len(last) < 4 and (is_given_name(last) or not is_common_noun(last)):
@@ -107,7 +113,7 @@ def _in_kanji(before: str, kind: str, lexicon: Lexicon) -> str:
 
 
 def _rare_name(word: str, kind: str) -> str:
-    """Return a word that is shaped like no name, if its title leaves little doubt that it is one."""
+    """Return a word that does not look like a name if the `kind` of title after it shows that it is one, else ""."""
     if is_common_noun(word):
         return ""
     if kind == "honorific":
@@ -145,14 +151,20 @@ def _in_other_letters(before: str, kind: str, lexicon: Lexicon) -> str:
 
 
 def _is_kana_name(name: str, kind: str) -> bool:
-    """Return False for the end of a clause (訪ねた先生) and for a polite word after a particle (のお母さん)."""
+    """Return whether the kana before a title can be a name.
+
+    The end of a clause (訪ねた先生) and a polite word after a particle (のお母さん) cannot.
+    """
     if _POLITE_WORD.search(name):
         return False
     return kind == "honorific" or not re.search("[のたるいなてでにはがをともや]$", name)
 
 
 def _without_particle(kana: str, *, follows_word: bool) -> str:
-    """Return ひなた of 長女のひなた, and of 確認したところひなた as much as can be a name."""
+    """Strip the leading particle from the kana before a title, and return what can be a name: ひなた in 長女のひなた.
+
+    Without a space, at most the last seven kana are kept.
+    """
     if follows_word and (particle := _PARTICLE.search(kana[:-2])):
         kana = kana[particle.end() :]
     elif follows_word and _PARTICLE.match(kana):

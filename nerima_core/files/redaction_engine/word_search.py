@@ -1,4 +1,4 @@
-"""Where a word stands on a page, and where its reading does: for the search, the suggestions and the comparison."""
+"""Locates a word and its reading (ふりがな) on a page, for the search, the suggestions and the comparison."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -12,26 +12,30 @@ from nerima_core.files.redaction_engine.layout import KANA, Cell, Layout
 from nerima_core.files.redaction_engine.patterns import HIRAGANA, KANJI, KATAKANA
 
 READING_NOTE = "ふりがな「{}」を含む"
-LONGEST_WORD = 60  # a passage stands nowhere else, though the names in it do
+LONGEST_WORD = 60  # characters; a longer text will not recur, though the names in it may
 _CONTEXT = 15  # characters
 _SHORTEST_LINE = 8  # characters; a shorter one is an entry of a list, and 山田 over 中村 is no 田中
 _LABEL = r"\(?(?:氏名)?(?:[フふ] ?[リり] ?[ガがカ] ?[ナな]|(?:よみ|読み|ヨミ)(?:がな|ガナ|方)?|カナ(?:氏名)?|かな)\)?"
 _READING = rf"(?P<kana>[{KANA}][{KANA} ・]*)"
 _LINE = re.compile(rf"(?P<label>{_LABEL}[ :]+|フリガナ|ふりがな)?(?P<bracket>\()? ?{_READING}\)?")
-_REST = rf"[{KANJI} ]{{0,5}}(?:さん|さま|くん|ちゃん)? ?"  # of the name, when the word is its first half
+_REST = rf"[{KANJI} ]{{0,5}}(?:さん|さま|くん|ちゃん)? ?"  # the rest of a name whose first half is the word
 _IN_BRACKETS = re.compile(rf"{_REST}[(〔\[【《〈<] ?(?:{_LABEL}[ :]+)?{_READING}[)〕\]】》〉>、,/]")
 _AFTER = re.compile(rf"{_REST}(?:{_LABEL}[ :]+|(?<= )(?=[{KATAKANA} ]{{4,}}$)){_READING}")
-_AFTER_LABEL = re.compile(rf"(?:^|\|){_LABEL}((?:\|[{KANA} ]+)*)$")  # of cells; a form may have one for each kana
+# matches cells joined by |; a form may have a cell for each kana
+_AFTER_LABEL = re.compile(rf"(?:^|\|){_LABEL}((?:\|[{KANA} ]+)*)$")
 _BEFORE_BRACKETS = re.compile(rf"(?P<kana>[{KATAKANA}][{KATAKANA} ・]+)\($")
 _HAS_SOUND = re.compile(f"(?=.*[{KANJI}])[{KANJI}{KANA}]{{3,8}}")
-_COULD_BE_PROSE = re.compile(f"[{HIRAGANA}]{{1,5}}|..?")  # of a reading, inside other words
-_OVERREACH = re.compile(  # what a box takes in beside its word
+_COULD_BE_PROSE = re.compile(f"[{HIRAGANA}]{{1,5}}|..?")  # a reading this short may occur inside other words
+_OVERREACH = re.compile(  # punctuation, honorifics and particles that a box covers beside its word
     rf"^[、。「『(（]+|(?<=[{KANJI}{KATAKANA}])(?:さん|様|氏|くん|ちゃん)?(?:[(（【][{KANA}ｦ-ﾟ・･]*)?[)）】」』]?[はがをにとのへでも]?[、。]?$"
 )
 
 
 class Hit(NamedTuple):
-    """Words on a page, with what stands around them. `boxes` has one for each line, `places` index the page's list."""
+    """A piece of text found on a page, with the text before and after it.
+
+    `boxes` has one box for each line. `places` are indexes into the page's character list.
+    """
 
     boxes: list[Box]
     before: str
@@ -41,7 +45,7 @@ class Hit(NamedTuple):
 
 
 def hit_at(page: PageText, places: Sequence[int]) -> Hit:
-    """The characters at these places; at least one."""
+    """Return a Hit for the page's characters at the indexes `places`, which must not be empty."""
     first, last, characters = places[0], places[-1] + 1, [page.characters[place] for place in places]
     parts = page.characters[max(0, first - _CONTEXT) : first], characters, page.characters[last : last + _CONTEXT]
     before, text, after = ("".join(one.text for one in part) for part in parts)
@@ -49,11 +53,15 @@ def hit_at(page: PageText, places: Sequence[int]) -> Hit:
 
 
 def occurrences(layout: Layout, word: str, *, is_reading: bool = False) -> list[Hit]:
-    """Wherever the word stands, in any width and kind of kana: spaced, upright, or over the end of a line or page."""
+    """Return every occurrence of the word on the page, ignoring character width and the kind of kana.
+
+    The word may be letter-spaced, vertical, or broken over a line or page. With `is_reading`, a short match must be a
+    separate word.
+    """
     wanted = comparable(folded(word))
     is_kana = re.fullmatch(f"[{KANA}・]+", wanted)
     wanted = wanted.replace("・", "") if is_kana else wanted
-    if not wanted or not layout.alphabet.issuperset(wanted):  # spares most pages their layout
+    if not wanted or not layout.alphabet.issuperset(wanted):  # skips the costly layout analysis on most pages
         return []
     pattern = re.compile(("[ ・]*" if is_kana or len(wanted) > 2 else " ?").join(map(re.escape, wanted)))
     found = {
@@ -72,7 +80,10 @@ def occurrences(layout: Layout, word: str, *, is_reading: bool = False) -> list[
 
 
 def _wrapped(layout: Layout, word: str) -> Iterator[tuple[int, ...]]:
-    """Over the end of a line in one of several columns, where the other columns' text stands between its halves."""
+    """Yield the character indexes of each occurrence of the word that wraps over a line break within a column.
+
+    In reading order, the other columns' text comes between its halves.
+    """
     for cell, line in layout.alone.items():
         if word[0] not in line.comparable or (len(word) < 3 and len(cell.places) < _SHORTEST_LINE):
             continue
@@ -87,7 +98,9 @@ def _wrapped(layout: Layout, word: str) -> Iterator[tuple[int, ...]]:
 
 
 def _begins_line(layout: Layout, end: int, start: int) -> bool:
-    """Whether the character at `start` begins the next line of the column in which a line has its `end`."""
+    """Return whether the character at index `start` begins the line after the one ending at `end`, in
+    the same column.
+    """
     upper, lower = layout.cell_at[end], layout.cell_at[start]
     last, em = upper.places.index(end), upper.em
     left = lower.boxes[lower.places.index(start)].left
@@ -95,14 +108,17 @@ def _begins_line(layout: Layout, end: int, start: int) -> bool:
         at = lower.row.index(lower)
         if at == 0 or (lower.row[at - 1].box.right < upper.box.left and left < upper.boxes[last].right):
             return True
-    # Columns with one blank between them share a cell. Then a whole line begins straight above, or is indented.
+    # Columns one space apart share a cell. Then require a long line that starts directly above, allowing for an indent.
     line = layout.alone[upper]
     starts = (upper.places.index(line.places[word.start()][0]) for word in re.finditer("[^ ]+", line.text))
     return any(last - at + 1 >= _SHORTEST_LINE and -0.5 < (upper.boxes[at].left - left) / em < 1.5 for at in starts)
 
 
 def near_matches(layout: Layout, word: str) -> list[Hit]:
-    """Where the OCR may have read the word with one letter wrong, missing or added; no place of the word itself."""
+    """Return the matches where the OCR may have read the word with one letter wrong, missing or added.
+
+    Exact occurrences are excluded.
+    """
     wanted = comparable(folded(word))
     if layout.page.how == "text" or len(wanted) < 2 or len(set(wanted) - layout.alphabet) > 1:
         return []
@@ -113,7 +129,7 @@ def near_matches(layout: Layout, word: str) -> list[Hit]:
             places = passage.at(*match.span())
             if not taken.isdisjoint(places) or _is_other_word(passage.text, *match.span(), wanted):
                 continue
-            # Over the end of a line, a wrong first or last letter is rather a neighbour.
+            # Across a line break, a wrong first or last letter more likely belongs to another word.
             if (match[0][0], match[0][-1]) == (wanted[0], wanted[-1]) or _is_straight(layout, places, len(wanted)):
                 taken.update(places)
                 hits.append(hit_at(layout.page, places))
@@ -126,7 +142,10 @@ def _is_straight(layout: Layout, places: Sequence[int], length: int) -> bool:
 
 
 def _misreadings(word: str) -> list[str]:
-    """Patterns, the longer first. Of two letters, one alone says nothing."""
+    """Return regexes for the word with one letter added, replaced or dropped, in that order.
+
+    A two-letter word gets only the first, since one matching letter proves nothing.
+    """
     letters, places = list(map(re.escape, word)), range(len(word))
     ways = [[[*letters[:at], "[^ ]" if word[2:] else r"[^\w ]", *letters[at:]] for at in places[1:]]]
     if len(word) > 2:
@@ -135,7 +154,10 @@ def _misreadings(word: str) -> list[str]:
 
 
 def _is_other_word(text: str, start: int, end: int, word: str) -> bool:
-    """野口さん, 野口は and 野口課長 are no misreadings of 野口誠."""
+    """Return whether a near match of a three-letter name is only its surname followed by a title or a particle.
+
+    野口さん, 野口は and 野口課長 are not misreadings of 野口誠.
+    """
     rest = start + len(word) - 1 + text.count(" ", start, end)
     is_cut = len(word) == 3 and comparable(text[start:rest]).replace(" ", "") == word[:-1]
     return is_cut and (
@@ -144,14 +166,17 @@ def _is_other_word(text: str, start: int, end: int, word: str) -> bool:
 
 
 def spoken(layout: Layout, words: Iterable[str]) -> set[str]:
-    """The kana on the page that sound like one of the words, wherever they stand. Fewer than five may be any word."""
+    """Return the kana strings anywhere on the page that are a possible reading of one of the words.
+
+    Readings of fewer than five kana are ignored, since they could be any word.
+    """
     kana = comparable(layout.letters).replace("・", "")
     plain, wanted = kana.translate(lexicon.UNVOICED), filter(_HAS_SOUND.fullmatch, map(folded, words))
     return {kana[slice(*one.span())] for word in wanted for one in lexicon.sounds(word).finditer(plain) if one[0][4:]}
 
 
 def readings(layout: Layout, place: Hit) -> list[Hit]:
-    """What tells how the word at this place is read: its ruby, kana in brackets, a フリガナ line or column."""
+    """Return the readings printed for the word at `place`: its ruby, kana in brackets, or a フリガナ line or column."""
     if not re.search(f"[{KANJI}A-Za-z]", folded(place.text)):
         return []
     beside = (one for line in layout.lines_of(place.places) for one in _beside(layout, line))
@@ -160,14 +185,16 @@ def readings(layout: Layout, place: Hit) -> list[Hit]:
 
 
 def with_readings(layout: Layout, place: Hit) -> tuple[list[Box], str]:
-    """The boxes that hide the word and its reading, and that reading if it has one."""
+    """Return the boxes that cover the word and its printed reading, and the text of that reading ("" if none)."""
     found = readings(layout, place)
     reading = "".join({comparable(folded(one.text)): one.text for one in found}.values())
     return [box for one in (place, *found) for box in one.boxes], reading
 
 
 def word_at(page: PageText, boxes: Sequence[Box]) -> tuple[str, str]:
-    """The word that these boxes withhold, and its reading, whether that is under them or not."""
+    """Return the word under these redaction boxes and its printed reading, whether or not the boxes
+    cover the reading.
+    """
     layout = Layout(page)
     places = [at for at, one in enumerate(page.characters) if any(box.holds(*one.box.middle) for box in boxes)]
     places = [at for at in places if layout.cell_at.get(at) not in layout.ruby] or places
@@ -178,7 +205,10 @@ def word_at(page: PageText, boxes: Sequence[Box]) -> tuple[str, str]:
 
 
 def passage_at(page: PageText, boxes: Sequence[Box]) -> str:
-    """All that these boxes withhold, with its gaps and with 。 after each cell, which tell where a name ends."""
+    """Return all the text under these redaction boxes.
+
+    Gaps are kept and 。 is added after each passage, so that it is clear where a name ends.
+    """
     under = {at for at, one in enumerate(page.characters) if any(box.holds(*one.box.middle) for box in boxes)}
     cells = (zip(one.text, one.places, strict=True) for one in Layout(page).passages)
     texts = ("".join(letter if under.issuperset(places) else " " for letter, places in one).strip() for one in cells)
@@ -186,7 +216,10 @@ def passage_at(page: PageText, boxes: Sequence[Box]) -> str:
 
 
 def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
-    """In brackets or after it; on a page that asks for フリガナ, also in the fields next to the word's."""
+    """Yield the character indexes of the word's readings on its own line: in brackets, or right after it.
+
+    On a page with a フリガナ label, the fields next to the word's are checked too.
+    """
     first, last = word.places[0], word.places[-1]
     for passage in (one for one in [*layout.passages, layout.whole] if last in one.offsets):
         start, end = passage.offsets.get(first, 0), passage.offsets[last] + 1
@@ -206,7 +239,10 @@ def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
 
 
 def _beside(layout: Layout, word: Cell) -> list[tuple[int, ...]]:
-    """Kana over one line of a word (to the right of an upright one), or else under it."""
+    """Return the character indexes of the kana readings above one line of a word, or failing that below it.
+
+    In vertical writing, "above" is to the right.
+    """
     characters, line, em = layout.page.characters, word.box, word.em
 
     def framed(*places: int) -> Box:
@@ -230,7 +266,8 @@ def _beside(layout: Layout, word: Cell) -> list[tuple[int, ...]]:
         side = over if is_over else under
         if called or match["label"] or (match["bracket"] and gap < 1.2):
             side.append(places)
-        elif is_small and gap < 0.6 and (is_over or cell not in layout.ruby):  # ruby, but for that of the neighbours
+        # ruby; leave out what belongs to adjacent kanji
+        elif is_small and gap < 0.6 and (is_over or cell not in layout.ruby):
             middles = {at: framed(at).middle[0] for at in places}
             side.append(tuple(at for at, x in middles.items() if not any(a.left < x < a.right for a in neighbours)))
         elif is_over and gap < 1.5 and not neighbours and (is_small or re.search(f"[{KATAKANA} ]", match["kana"])):

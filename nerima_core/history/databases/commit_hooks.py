@@ -1,4 +1,4 @@
-"""コミットの前の仕事: what both databases of the application do at the end of a transaction."""
+"""The work that both database backends do just before a transaction commits."""
 
 from collections.abc import Callable
 from typing import Any
@@ -8,9 +8,10 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 
 
 class LinkingWrapper(BaseDatabaseWrapper):
-    """The last acts of a transaction, then the links of its history rows; or nothing of it is written.
+    """A database wrapper that runs deferred callbacks and signs the new history rows just before each commit.
 
-    `last_acts`: by function what was collected for it since the transaction began.
+    If either fails, the transaction is rolled back. `last_acts` maps each callback to the data collected for it in the
+    transaction.
     """
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -21,42 +22,45 @@ class LinkingWrapper(BaseDatabaseWrapper):
 
     @property
     def is_read_only(self) -> bool:
-        """Whether nobody can write here for now."""
+        """Whether the database currently rejects writes. False unless a backend overrides it."""
         return False
 
     def commit(self) -> None:
-        """Finish, then commit. Raises DatabaseError, which makes Django roll back."""
+        """Run the pre-commit work, then commit.
+
+        Raises DatabaseError if that work fails, which makes Django roll back.
+        """
         try:
-            with self.wrap_database_errors:  # what is read part by part lets the driver's own errors through
+            with self.wrap_database_errors:  # chunked reads would let the driver's own exceptions through
                 self.finish()
         except DatabaseError:
             raise
         except Exception as error:
-            # Of any other exception Django would not roll back.
+            # Django rolls back only for a DatabaseError.
             raise DatabaseError(f"検索用の索引と履歴の署名を書き込めないため、保存していません：{error}") from error
         except BaseException:
-            self.rollback()  # a process that is told to end: Django would switch to autocommit, and SQLite then commits
+            self.rollback()  # The process is exiting. Django would switch to autocommit, and SQLite would then commit.
             raise
         super().commit()
 
     def finish(self) -> None:
-        """Do what waits for the end of the transaction."""
+        """Run the transaction's deferred callbacks, then add its history rows to the audit chain."""
         acts, self.last_acts = self.last_acts, {}
         for act, collected in acts.items():
             act(collected)
         if self.unlinked:
-            from nerima_core.history import chain  # when the applications are loaded
+            from nerima_core.history import chain  # imported late, because it needs the apps to be loaded
 
             unlinked, self.unlinked = self.unlinked, {}
             chain.link(self, unlinked)
 
     def rollback(self) -> None:
-        """Nothing of the transaction stands, so nothing of it waits."""
+        """Discard the pending pre-commit work, and roll back."""
         self._forget()
         super().rollback()
 
     def close(self) -> None:
-        """As `rollback`: what was not committed is lost."""
+        """Discard the pending pre-commit work, and close the connection."""
         self._forget()
         super().close()
 

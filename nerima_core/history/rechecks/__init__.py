@@ -1,4 +1,4 @@
-"""Closed cases are compared with the present facts at night, so that a page compares only those written since.
+"""Compares closed cases with the current facts at night, so that a page need compare only those written since.
 
 Start at `comparisons.py`.
 """

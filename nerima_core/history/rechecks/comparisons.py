@@ -1,7 +1,7 @@
-"""Narrows closed rows to those that can differ from the present facts.
+"""Narrows closed rows down to those that may differ from the current facts.
 
 An issued report or a closed incident becomes a task again when a fact changes. The worker compares all of them, and
-notes which tables it read. Until its next round only a write to one of those tables can give another answer.
+notes which tables it read. Until its next run, only a write to one of those tables can change the answer.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping
@@ -18,18 +18,19 @@ from nerima_core.history.links import Link
 from nerima_core.history.query_dependencies import by_trail, named_in
 from nerima_core.history.rechecks.results import RecheckResult
 
-# Given the history rows that were written to one table, it selects the rows that they can concern.
+# Takes the new history rows of one table, and returns a Q for the compared rows that they can affect.
 Reach = Callable[[QuerySet], Q]
 NO_ROW = Q(pk__in=[])
 _EVERY_ROW = Q(pk__isnull=False)
-_VALID_FOR = timedelta(days=2)  # after which the worker has missed a night
+_VALID_FOR = timedelta(days=2)  # an older result means that the worker has missed a night
 
 
 @dataclass(frozen=True)
 class Recheck:
-    """`find` compares all rows on a day, and gives those that need attention.
+    """A nightly comparison of closed rows with the current facts. `find` returns the rows that need attention on a day.
 
-    A write to a table that it read concerns every row, unless `reaches` has the table's model. So list the busy ones.
+    A write to a table that `find` read affects every row, unless `reaches` narrows it for that model. So list the busy
+    tables there.
     """
 
     code: str
@@ -37,7 +38,7 @@ class Recheck:
     reaches: Mapping[type[Model], Reach]
 
     def run(self, now: datetime) -> None:
-        """Compare all rows and store the result."""
+        """Compare all rows with the current facts, and store the findings and the tables read in a RecheckResult."""
         begun_at = timezone.now()
         # Links are numbered as their transactions commit, while a history row is dated when it is written.
         sequence = Link.objects.aggregate(last=Max("sequence", default=0))["last"]
@@ -54,7 +55,11 @@ class Recheck:
         RecheckResult.objects.update_or_create(code=self.code, defaults=values)
 
     def doubtful(self) -> Q:
-        """Select the rows that must be compared now, which are all of them without a recent result."""
+        """Return a Q for the rows that must be compared again: the last run's findings, and those that later writes
+        affect.
+
+        Without a recent result, it selects every row.
+        """
         now = timezone.now()
         result = RecheckResult.objects.filter(code=self.code, begun_at__range=(now - _VALID_FOR, now)).first()
         histories = chain.tables()
@@ -82,7 +87,7 @@ _RECHECKS: list[Recheck] = []
 
 
 def register(*rechecks: Recheck) -> None:
-    """Have the worker run them. An app calls this while it starts."""
+    """Register rechecks for the worker to run. An app calls this at startup."""
     _RECHECKS.extend(rechecks)
 
 
@@ -91,29 +96,32 @@ def run_all(now: datetime) -> None:
 
 
 def run_outdated(now: datetime) -> None:
-    """After a write that concerns every row, pages would otherwise compare them all until the night."""
+    """Rerun each recheck whose stored result is missing, too old, or invalidated for every row by a write.
+
+    Pages would otherwise compare all its rows until the night.
+    """
     outdated = [recheck for recheck in _RECHECKS if recheck.doubtful() is _EVERY_ROW]
     error_isolation.each(outdated, lambda recheck: recheck.run(now))
 
 
 def through(column: str) -> Reach:
-    """Return the reach of a table whose `column` holds the key of the compared row."""
+    """Return a Reach: a function that selects the compared rows whose primary key is in the written rows' `column`."""
     return lambda written: Q(id__in=written.values(column))
 
 
 def with_earlier_states(written: QuerySet) -> QuerySet:
-    """Return the whole history of the written rows, since a row also concerns the year that it has left."""
+    """Return all history rows of the written rows, since a row moved to another year also affects its earlier year."""
     states: QuerySet = written.model.objects.filter(id__in=written.values("id")).order_by()
     return states
 
 
 def _first_entries_after(tables: Collection[str], sequence: int) -> dict[str, int]:
-    """Return, by table, the first history row that was committed after the link `sequence`.
+    """Return a dict from history table to the id of its first row committed after the link `sequence`, if it has one.
 
-    The quoted tables tell `history.result_cache` what a narrowed result depends on. The links only repeat those, so
-    their table is not quoted.
+    The history tables are quoted in the SQL so that `history.result_cache` sees them as dependencies. The link table
+    adds nothing to those, so it is left unquoted.
     """
-    # The cast keeps the planner from reading the links of all years through their index by table.
+    # The cast stops the planner from scanning the links of all years through the index on `table`.
     later = f"""
         SELECT CAST("table" AS text) AS name, MIN("row") AS entry FROM {Link._meta.db_table}
         WHERE "sequence" > %s GROUP BY 1"""  # noqa: S608

@@ -9,7 +9,7 @@ class RecheckResult(models.Model):
     code = models.CharField("種類", max_length=40, unique=True)
     begun_at = models.DateTimeField("開始日時")
     findings = models.JSONField("対応が必要な行")
-    tables = models.JSONField("参照した履歴の表")  # their "names", and the "sequence" of the last link before the round
+    tables = models.JSONField("参照した履歴の表")  # their "names", and the "sequence" of the last link before the run
 
     class Meta:
         verbose_name = "終了した記録の点検結果"

@@ -1,1 +1,1 @@
-"""The processes of `db_worker`. `queues` says which work goes where, and `keeper` keeps a process alive."""
+"""The processes of `db_worker`. `queues` names the task queues, and `supervisor` keeps a worker process alive."""

@@ -1,7 +1,7 @@
-"""A worker in a process of its own, kept alive and ended with the process that started it (the server).
+"""Runs a worker in a child process, restarts it if it dies, and stops it when the server exits.
 
-Forked, not started: another Python with Django in it takes seconds. A keeper stands between the two, which starts the
-worker again when it dies, says so, and ends it when the server ends, even when that was killed.
+It is forked, because starting another Python with Django takes seconds. A supervisor process between the server and the
+worker restarts the worker, logs that, and stops it even if the server was killed.
 """
 
 import logging
@@ -15,24 +15,24 @@ from django.db import connection
 
 from nerima_core.common import temp_files
 
-GLANCE = 0.3  # seconds between two looks at the worker and at the server
+GLANCE = 0.3  # seconds between checks on the worker and the server
 PATIENCE = 20  # seconds that a worker may take to finish what it is doing, before it is killed
 PAUSES = (1, 5, 30, 60)  # seconds before each new start of a worker that keeps dying
-RECOVERED = 600  # seconds after which a worker does not count as one that keeps dying
+RECOVERED = 600  # a worker that ran for this many seconds resets the restart delay
 DIED = "一括処理のプログラムが停止しました（%s）。%s秒後に再起動します。"
 
 logger = logging.getLogger("nerima_privacy.worker")  # the released name
 
 
 class Keeper:
-    """Runs `work` in a forked process from `start` until `stop`."""
+    """A supervisor that runs `work` in a forked process from `start` until `stop`, restarting it if it dies."""
 
     def __init__(self, work: Callable[[], object]) -> None:
         self._work = work
         self._pid = 0
 
     def start(self) -> None:
-        """Fork the keeper. Call it before any thread is started."""
+        """Fork the supervisor process, which starts the worker. Call it before any thread is started."""
         connection.close()  # two processes cannot share a connection or a pool
         if hasattr(connection, "close_pool"):
             connection.close_pool()
@@ -42,18 +42,18 @@ class Keeper:
             _leave_with(lambda: _keep(server, self._work))
 
     def stop(self) -> None:
-        """End it and wait."""
+        """Terminate the supervisor process and its worker, and wait for it to exit."""
         try:
             os.kill(self._pid, signal.SIGTERM)
             os.waitpid(self._pid, 0)
         except ProcessLookupError, ChildProcessError:
-            return  # it has ended already, and gunicorn has noticed
+            return  # it has already exited, and gunicorn has reaped it
 
 
 def _keep(server: int, work: Callable[[], object]) -> None:
-    """Have a worker for as long as the process `server` is there and nobody says stop."""
-    # Ctrl-C is for the server; the worker is told afterwards, and only once. Not a session of its own: Linux shares the
-    # processors equally among sessions, whatever their niceness.
+    """Run `work` in a child process and restart it when it dies, until SIGTERM or until the process `server` exits."""
+    # A process group of its own, so that Ctrl-C reaches only the server and the worker is signalled once, afterwards.
+    # Not a session of its own: Linux shares the CPU equally among sessions, whatever their niceness.
     os.setpgid(0, 0)
     told: list[int] = []
     signal.signal(signal.SIGTERM, lambda number, frame: told.append(number))
@@ -88,9 +88,11 @@ def _run(work: Callable[[], object]) -> None:
 
 
 def _end(worker: int) -> None:
-    """Let the worker finish what it is doing, but not for ever; what is cut off shows as 中断.
+    """Send the worker SIGTERM, and kill it if it has not exited in time.
 
-    A job that can be done again stops by itself before that (common.shutdown).
+    A job that is cut off shows as interrupted (中断).
+
+    A job that can be repeated stops by itself before that (`common.shutdown`).
     """
     os.kill(worker, signal.SIGTERM)
     until = time.monotonic() + PATIENCE
@@ -103,7 +105,7 @@ def _end(worker: int) -> None:
 
 
 def _leave_with(call: Callable[[], object]) -> None:
-    """In a forked process: do this and nothing of what the process was forked from."""
+    """Run `call` in a forked process and then `os._exit`, so that none of the parent's code or cleanup runs there."""
     status = 1
     try:
         call()

@@ -1,4 +1,7 @@
-"""Small work that the worker repeats several times a minute. A queued task could wait behind a long job."""
+"""Runs small recurring work in a thread of the worker, several times a minute.
+
+A queued task could wait behind a long job.
+"""
 
 import logging
 from collections.abc import Callable, Iterator
@@ -9,20 +12,20 @@ from django.db import OperationalError, connection
 from django.db.migrations.recorder import MigrationRecorder
 
 INTERVAL = 15.0  # seconds
-_PATIENCE = 5  # seconds that a stopping worker waits for the work in hand
+_PATIENCE = 5  # seconds that a stopping worker waits for running work
 
 logger = logging.getLogger("nerima_privacy.worker")
 _works: list[Callable[[], object]] = []
 
 
 def register(work: Callable[[], object]) -> None:
-    """Have `work` repeated. It does one batch, and returns a true value while more is left."""
+    """Register `work` to be called on every tick. It does one batch, and returns a true value while more is left."""
     _works.append(work)
 
 
 @contextmanager
 def running() -> Iterator[None]:
-    """Tick in a thread until the block ends."""
+    """Run the registered work periodically in a background thread until the block ends."""
     over = Event()
     migrations = MigrationRecorder.Migration.objects.count()
     thread = Thread(target=_tick, args=[over, migrations], daemon=True)
@@ -39,13 +42,13 @@ def _tick(over: Event, migrations: int) -> None:
     while not over.wait(INTERVAL):
         try:
             if MigrationRecorder.Migration.objects.count() != migrations:
-                return  # this process does not know the new tables
+                return  # the database was migrated, so this process's models are out of date
             for work in _works:
                 while work() and not over.is_set():
                     continue
             has_failed = False
         except OperationalError:
-            continue  # the database is busy or away, which the worker itself reports
+            continue  # the database is busy or unreachable, which the worker itself reports
         except Exception:
             if not has_failed:
                 logger.exception("定期的な処理に失敗しました。自動的に再試行します。")

@@ -1,4 +1,4 @@
-"""The prompt for a new password, which the commands share."""
+"""The prompt for a new password that the management commands share."""
 
 import getpass
 import warnings
@@ -10,7 +10,11 @@ from nerima_core.organization.models import User
 
 
 def ask_password(user: User, *, left_undone: str) -> str:
-    """Ask twice. `left_undone` ends the message when nothing is typed. Raises CommandError, ValidationError."""
+    """Prompt twice for a new password, validate it and return it.
+
+    `left_undone` says in the error message what was not done when the input is aborted. Raises CommandError,
+    ValidationError.
+    """
     try:
         with warnings.catch_warnings(action="ignore", category=getpass.GetPassWarning):
             password = getpass.getpass("パスワード: ")

@@ -1,4 +1,7 @@
-"""権限の変更: who gave whom access to requests and incidents, or to another person's account."""
+"""Models that record access changes (権限の変更).
+
+They show who gave whom access to disclosure requests and incidents, or to another person's account.
+"""
 
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
@@ -9,7 +12,7 @@ from nerima_core.organization.models.users import User
 
 
 class AccessChangeKind(models.TextChoices):
-    """What changes."""
+    """What an access change affects: a role, a password, two-factor authentication or the sign-in method."""
 
     ROLE = "role", "役割"
     PASSWORD = "password", "パスワードの設定"
@@ -19,7 +22,10 @@ class AccessChangeKind(models.TextChoices):
 
 
 class AccessChangeStatus(models.TextChoices):
-    """A request waits, and is approved or rejected; what has taken effect has a row of its own."""
+    """The status of an access change.
+
+    A request goes from PENDING to APPROVED or REJECTED. A change that has taken effect gets a separate DONE row.
+    """
 
     PENDING = "pending", "承認待ち"
     APPROVED = "approved", "承認"
@@ -28,7 +34,7 @@ class AccessChangeStatus(models.TextChoices):
 
 
 class AccessChange(TrackedWrites):
-    """権限の変更: one that was made, or the request for one."""
+    """A change to a user's role or credentials (権限の変更), or a request for such a change."""
 
     kind = models.CharField("種類", max_length=14, choices=AccessChangeKind)
     status = models.CharField("状態", max_length=10, choices=AccessChangeStatus, default=AccessChangeStatus.DONE)
@@ -37,11 +43,11 @@ class AccessChange(TrackedWrites):
     summary = models.TextField("内容")
     reason = models.TextField("理由")
     created_at = models.DateTimeField("日時", auto_now_add=True)
-    # Of a request for a role: the assignment's columns as they shall be.
+    # For a role request: the requested field values of the Assignment.
     assignment = models.JSONField("申請した担当", default=dict, blank=True, encoder=DjangoJSONEncoder)
-    # Of a request for a password: its hash until the decision. Neither the trail nor an export holds it.
+    # For a password request: the hash, kept until the decision. It is left out of the audit trail and exports.
     password = models.CharField("申請したパスワード", max_length=128, blank=True, editable=False)
-    # Requests that were made in one step are decided in one.
+    # Shared by requests that were made together, so that they are also decided together.
     batch = models.UUIDField("一括の申請", null=True, blank=True, editable=False)
 
     history = trail(excluded_fields=["password"])
@@ -59,10 +65,10 @@ class AccessChange(TrackedWrites):
 
     @property
     def actor_label(self) -> str:
-        """Who did it, or asks for it."""
+        """The name of the user who made or requested the change, or a label for the system."""
         return self.actor.name if self.actor else "システム（サーバーのコマンド）"
 
     @property
     def pending_message(self) -> str:
-        """What the administrator who asked for it is told."""
+        """The message telling the requesting administrator that another administrator must approve the change."""
         return f"{self.summary}を申請しました。他の管理者が承認すると有効になります。"

@@ -1,4 +1,4 @@
-"""異動・改正: what one step did to people and departments, and the mark of rows that it leaves when it is cancelled."""
+"""Models for staff moves and reorganisations (異動・改正), and the base class for rows that are cancelled with them."""
 
 from collections.abc import Collection
 from datetime import date
@@ -9,18 +9,25 @@ from django.db import models
 from nerima_core.common.wareki import format_date
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
 
-SPLIT_WAITS = "split_waits"  # a key of `undo_log`, until what hangs on the activities has followed them
+# A key of `undo_log`, present after a department split until the rows that depend on its activities have moved.
+SPLIT_WAITS = "split_waits"
 
 
 class StandingManager(models.Manager):
-    """Leaves cancelled rows out of every list, choice and relation. Foreign keys and the trail still reach them."""
+    """A manager that hides cancelled rows from lists, choices and reverse relations.
+
+    Foreign keys and the audit trail still reach them.
+    """
 
     def get_queryset(self) -> Any:
         return super().get_queryset().filter(is_cancelled=False)
 
 
 class Cancellable(TrackedModel):
-    """A row that may turn out never to hold; tracked rows are not deleted. Its manager is a StandingManager."""
+    """An abstract model whose rows are flagged as cancelled instead of being deleted.
+
+    Subclasses use `StandingManager` to hide the cancelled rows.
+    """
 
     is_cancelled = models.BooleanField("取消し", default=False, editable=False)
 
@@ -28,31 +35,35 @@ class Cancellable(TrackedModel):
         abstract = True
 
     def validate_constraints(self, exclude: Collection[str] | None = None) -> None:
-        """No form has the mark, and Django would skip the constraints that name it."""
+        # No form has `is_cancelled`, so Django would skip the constraints that refer to it.
         super().validate_constraints(set(exclude or ()) - {"is_cancelled"})
 
 
 class ChangeKind(models.TextChoices):
-    """What was registered."""
+    """The kind of an OrganizationChange: staff moves or a reorganisation."""
 
     MOVES = "moves", "異動"
     REORGANIZATION = "reorganization", "組織改正"
 
 
 class OrganizationChangeQuerySet(TrackedQuerySet):
-    """Reads of changes."""
-
     def pending(self, today: date) -> Self:
-        """Those that can still be cancelled."""
+        """Filter to the uncancelled changes that take effect after `today`, and so can still be cancelled."""
         return self.filter(is_cancelled=False, on__gt=today)
 
     def waiting_splits(self) -> Self:
-        """The splits that `registry.transfers.splits` has yet to follow."""
+        """Filter to the department splits whose dependent rows have not been moved yet.
+
+        `registry.activities.transfers.splits` moves them.
+        """
         return self.filter(kind=ChangeKind.REORGANIZATION, is_cancelled=False, undo_log__has_key=SPLIT_WAITS)
 
 
 class OrganizationChange(TrackedModel):
-    """異動・改正: a table of moves, a single hand-over or a reorganisation (organization.moves)."""
+    """One registered change of staff or departments (異動・改正), with the log needed to cancel it.
+
+    It is a bulk staff move, a single hand-over or a reorganisation. See `organization.staff_moves`.
+    """
 
     kind = models.CharField("種類", max_length=14, choices=ChangeKind)
     on = models.DateField("発令日")
@@ -74,5 +85,5 @@ class OrganizationChange(TrackedModel):
 
     @property
     def cancel_action(self) -> str:
-        """The rule and the route."""
+        """The name of the permission rule and URL that cancel this change."""
         return f"cancel_{self.kind}"

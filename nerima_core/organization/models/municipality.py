@@ -1,4 +1,4 @@
-"""自治体: the one that this database belongs to, and who heads its 実施機関."""
+"""Models for the municipality (自治体) that owns this database and for the heads of its organs (実施機関)."""
 
 import json
 import re
@@ -33,12 +33,12 @@ PUBLICATION_METHODS = {
     publication.UNDECIDED: "未選択",
 }
 
-# Sent with `ward` while it is validated; the apps above raise ValidationError where their rows would no longer fit.
+# Sent with `ward` during validation. Receivers raise ValidationError if their rows conflict with the new settings.
 ward_validating = Signal()
 
 
 class Ward(TrackedModel):
-    """自治体: the one municipality that this database belongs to, of whatever type."""
+    """The single row with the settings of the municipality (自治体), be it a ward, city, town or village."""
 
     only = models.BooleanField(default=True, unique=True, editable=False)
     name = models.CharField("自治体の名称", max_length=40, help_text="例：○○市、○○町")
@@ -93,14 +93,14 @@ class Ward(TrackedModel):
         help_text="業務と個人情報ファイルの登録、変更および廃止の申請を、課長の承認を経て提出します。",
     )
     started_on = models.DateField("初期設定の日", null=True, blank=True, editable=False)
-    # The office sets these four on the page 公表サイト.
+    # The office sets these four fields on the public site page (公表サイト).
     publication_method = models.CharField(
         "公表の方法", max_length=10, choices=PUBLICATION_METHODS, default=publication.SERVER, editable=False
     )
     public_url = models.URLField("公表サイトのアドレス", blank=True, default="", editable=False)
     accessibility_url = models.URLField("ウェブアクセシビリティ方針のURL", blank=True, default="", editable=False)
     contact_url = models.URLField("問合せページのURL", blank=True, default="", editable=False)
-    # Answered on the first report's page. A 公表の方針 in force decides in its place.
+    # Set on the page of the first annual report. A publication policy (公表の方針) in force overrides it.
     publishes_reports = models.BooleanField("発行した運用状況を公表する", default=False, editable=False)
 
     class Meta:
@@ -112,7 +112,7 @@ class Ward(TrackedModel):
         return self.name
 
     def clean(self) -> None:
-        """A format of numbers has a digit, and fits the numbers that were given out."""
+        """Normalize and validate the format of activity numbers, also against the numbers already assigned."""
         self.number_format = unicodedata.normalize("NFKC", self.number_format).strip()
         if self.number_format and ("9" not in self.number_format or re.search("[0-8]", self.number_format)):
             raise ValidationError(
@@ -122,12 +122,15 @@ class Ward(TrackedModel):
 
     @property
     def facts(self) -> Municipality:
-        """The row as the rest of the application reads it."""
+        """This row's settings as the plain `Municipality` object that the rest of the application uses."""
         return _facts({name: getattr(self, name) for name in _FACTS})
 
 
 class _JSONText(Func):
-    """Columns as the text of a JSON array. Django's JSONArray would first probe each SQLite connection."""
+    """A database function that returns its columns as the text of a JSON array.
+
+    Django's JSONArray would first run a feature probe on each SQLite connection.
+    """
 
     function = "json_array"
     output_field = models.TextField()
@@ -137,27 +140,33 @@ class _JSONText(Func):
 
 
 def facts_subquery() -> Subquery:
-    """The facts as a column of another query, so that a page needs none of its own; for `facts_from`."""
+    """Return a subquery for the municipality's settings as JSON, which saves a page a separate query.
+
+    Parse the result with `facts_from`.
+    """
     return Subquery(Ward.objects.values(facts=_JSONText(*_FACTS)))
 
 
 def facts_from(column: str | None) -> Municipality:
-    """What `facts_subquery` gave."""
+    """Parse the JSON from `facts_subquery` into a Municipality. None gives the default settings."""
     return _facts(dict(zip(_FACTS, json.loads(column), strict=True))) if column else Municipality()
 
 
 def _facts(values: dict[str, Any]) -> Municipality:
-    """Without a type the name tells it, as for every row that was written before there were types."""
+    """Build a Municipality from Ward field values.
+
+    A blank `kind`, as in rows from earlier releases, is derived from the last character of the name.
+    """
     ending = values["name"][-1:]
     given = {name: value for name, value in values.items() if value or name == "number_format"}
     given.setdefault("kind", ending if ending in municipality.KINDS else "区")
-    if "started_on" in given:  # a text where it comes as JSON
+    if "started_on" in given:  # a string if the values came from JSON
         given["started_on"] = date.fromisoformat(str(given["started_on"]))
     return Municipality(**given)
 
 
 class OrganHead(TrackedModel):
-    """実施機関の長: under which title and name an 実施機関 signs during a period."""
+    """The title and name under which the head of an organ (実施機関の長) signs documents during a period."""
 
     organ = models.ForeignKey(
         "organization.Department",
@@ -185,7 +194,7 @@ class OrganHead(TrackedModel):
         return f"{self.title} {self.name}".strip()
 
     def clean(self) -> None:
-        """An 実施機関 has one head at a time."""
+        """Reject a period that overlaps that of another head of the same organ."""
         if other := OrganHead.objects.overlapping(self).filter(organ=self.organ_id).first():
             message = f"「{other}」と期間が重なっています。先に前任者の「在任の最終日」を入力してください。"
             raise ValidationError({"valid_from": message})

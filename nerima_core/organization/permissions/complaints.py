@@ -1,6 +1,7 @@
-"""The permissions of complaints: the office handles them; an auditor sees the facts and the looks, but no text.
+"""Permission rules for complaints (苦情).
 
-A department sees only what was referred to it.
+The office handles them. An auditor sees their basic data and access log, but not their text. A department sees only
+what was referred to it.
 """
 
 from nerima_core.organization.permissions.grants import DEPARTMENT, EDITS, READS, Rule, office, own, ward

@@ -1,4 +1,7 @@
-"""What is given to a 課 is its staff's to do, whatever else their role is; without any staff, the office's."""
+"""Permissions for work that is assigned to a department (課).
+
+Its staff may do the work whatever their role. If the department has no accounts, the work falls to the privacy office.
+"""
 
 from dataclasses import replace
 
@@ -6,7 +9,8 @@ from nerima_core.organization.permissions.grants import Grant, Rule, Scope
 from nerima_core.organization.permissions.safeguards import SAFEGUARDS
 from nerima_core.organization.roles import Role
 
-# By the action that settles it, the others that it takes. The IT section's staff have them as a clerk has.
+# Maps the action that completes a piece of assigned work to the other actions that the work needs.
+# The IT section's staff get the same grants for them as a clerk.
 GIVEN = {
     "confirm_provision": ["object_to_provision", "undo_provider_answer"],
     "answer_survey": ["submit_survey", "survey_sheet_list", "view_surveysheet", "print_survey_sheet"],
@@ -29,14 +33,14 @@ GIVEN = {
     ],
     "answer_self_check": [
         *(action for action in SAFEGUARDS if action not in ("report_log_incident", "link_log_incident")),
-        *("rotation_list", "inspection_list"),  # the figures of a 課's board lead there
+        *("rotation_list", "inspection_list"),  # the figures on a department's safeguards board link to these
     ],
     "report_remedy": [],
 }
 OF_ITS_STAFF = {action for deed, others in GIVEN.items() for action in (deed, *others)}
-# Answers that the office enters for a 課 without an account. It never approves or consents in a 課's place.
+# Answers that the office may enter for a department without accounts. It never approves or consents for one.
 _ANSWERS = {"answer_survey", "submit_survey", "answer_spread", "answer_referral", "record_remedy"}
-# A task with one of these actions is the office's while no account of its 課 has the action.
+# A task with one of these actions falls to the office while no account of its department may perform the action.
 STOOD_IN_FOR = {
     *GIVEN,
     *("approve_activity", "approve_personal_file", "approve_proposal", "approve_renewal", "approve_self_check"),
@@ -46,7 +50,10 @@ STOOD_IN_FOR = {
 
 
 def with_whoever_is_given_it(action: str, rule: Rule) -> Rule:
-    """`rule` with the grants that follow from a clerk's."""
+    """Return `rule` with the extra grants for work that is assigned to a department; other rules are unchanged.
+
+    IT staff get the clerk's grant. For some answers, the office gets it too for departments without accounts.
+    """
     if action not in OF_ITS_STAFF or not (clerks := rule.grants.get(Role.CLERK)):
         return rule
     office = {Role.OFFICE: Grant(Scope.UNSTAFFED, clerks.states, clerks.besides)} if action in _ANSWERS else {}

@@ -1,4 +1,4 @@
-"""Rules for the approval and sending of outgoing papers, and what the office's head reads."""
+"""Permission rules for approving and sending outgoing documents, and the read access of the privacy office's head."""
 
 from dataclasses import replace
 
@@ -22,7 +22,7 @@ DISPATCHES: dict[str, Rule] = {
     "revoke_sending": Rule("送付の登録の取消し", _SENDERS, needs_reason=True, reverse="record_sending"),
     "record_return": Rule("返戻の登録", _SENDERS, reverse="revoke_return"),
     "revoke_return": Rule("返戻の登録の取消し", _SENDERS, needs_reason=True, reverse="record_return"),
-    # It only begins a draft, which is dropped like any other.
+    # This only creates a draft, which can be discarded like any other.
     "correct_dispatch": Rule("訂正の書類の作成", _SENDERS, only=EDITS),
     "cancel_dispatch": Rule(
         "発出した書類の取消し",
@@ -32,7 +32,8 @@ DISPATCHES: dict[str, Rule] = {
     ),
 }
 
-# All of the ward's, and nothing that writes. Names are revealed, and logged, as for the office's staff.
+# Read-only actions that the office's head may perform across the municipality. Names are revealed, and the access is
+# logged, as for the office's staff.
 OFFICE_HEAD_READS = frozenset(
     {
         "dispatch_list", "view_dispatch",
@@ -53,7 +54,7 @@ OFFICE_HEAD_READS = frozenset(
 
 
 def with_office_head(action: str, rule: Rule) -> Rule:
-    """`rule`, with the office's grant for its head where that only reads."""
+    """Return `rule` with the office's grant extended to the office's head, if `action` is in `OFFICE_HEAD_READS`."""
     if action not in OFFICE_HEAD_READS:
         return rule
     return replace(rule, grants={**rule.grants, Post.OFFICE_HEAD: rule.grants[Role.OFFICE]})

@@ -3,9 +3,9 @@
 from nerima_core.organization.permissions.grants import EDITS, Rule, page, ward
 from nerima_core.organization.roles import Role
 
-# Registers from and to files; exchange.registers says what a register asks beside.
+# Importing registers from files. `exchange.registers` declares any further requirements of each register.
 _IMPORT = {role: ward() for role in (Role.OFFICE, Role.ADMIN, Role.SYSTEM)}
-# One that stands as being written may be looked at again once its process has died; the service asks that.
+# An import stuck in "applying" may be checked again once its process has died. The service verifies that.
 _LOOK = {
     role: ward("uploaded", "ready", "asking", "wrong", "refused", "applying") for role in (Role.OFFICE, Role.ADMIN)
 }

@@ -1,4 +1,4 @@
-"""Rules for the dashboard and the other pages that have no row of their own."""
+"""Permission rules for the dashboard and other pages that are not about a particular row."""
 
 from nerima_core.organization.permissions.grants import EDITS, READS, page
 from nerima_core.organization.roles import Role

@@ -1,10 +1,13 @@
-"""Why a step is final. Its page says the sentence behind 「この操作は取り消せません。」."""
+"""Messages that explain why an action cannot be undone.
+
+The action's page shows the message after 「この操作は取り消せません。」.
+"""
 
 from enum import Enum
 
 
 class Cause(Enum):
-    """What the world cannot take back."""
+    """Why an action is irreversible: something was issued, published, destroyed or sent."""
 
     ISSUED = "発出"
     PUBLISHED = "公表"
@@ -12,14 +15,14 @@ class Cause(Enum):
     SENT = "通知"
 
     def because(self, sentence: str) -> Final:
-        """The value of `Rule.final`."""
+        """Return `sentence` tagged with this cause, for use as `Rule.final`."""
         final = Final(sentence)
         final.cause = self
         return final
 
 
 class Final(str):
-    """A sentence that knows its cause."""
+    """A message explaining why an action is irreversible, which carries its `Cause` as an attribute."""
 
     cause: Cause
 
@@ -30,6 +33,6 @@ PUBLISHED = Cause.PUBLISHED.because("公表した事実は残ります。内容�
 DESTROYED = Cause.DESTROYED.because("暗号の鍵やファイルそのものを削除するため、内容を復元できません。")
 REPLACED = Cause.DESTROYED.because("以前のパスワードや二段階認証は、使用できなくなります。")
 
-# Values of `Rule.caution`, for a removal whose reverse is to enter the thing again.
+# Values for `Rule.caution`, for a removal that can only be reversed by entering the data again.
 DROPPED = "再び必要になった場合は、改めて作成します。入力済みの内容は引き継がれません。"
 REMOVED = "再び必要になった場合は、改めて登録します。入力済みの内容は引き継がれません。"

@@ -3,7 +3,7 @@
 from nerima_core.organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, Scope, page, ward
 from nerima_core.organization.roles import Role
 
-# What the application does in the background for a person, and what it tells them.
+# Users may access their own background jobs and notices.
 _MINE = {role: Grant(Scope.MINE) for role in STAFF}
 NOTICES = {
     "job_list": page("一括処理の状況"),
@@ -19,7 +19,7 @@ NOTICES = {
     "remove_saved_list": Rule("保存した条件の削除", _MINE, only=EDITS),
     "read_all_notices": page("すべてのお知らせの確認", only=EDITS),
     "choose_mail": page("お知らせメールの受信設定", only=EDITS),
-    # Who may read a file is asked of what it was stored for (files.purposes).
+    # Who may read a stored file depends on the purpose for which it was stored (`files.purposes`).
     "download_file": page("ファイルの閲覧"),
     "file_findings": page("ファイルの検査の結果の閲覧"),
     "inspect_file": Rule("配布・公表するファイルの検査", {Role.SYSTEM: ward()}, only=READS),

@@ -1,4 +1,7 @@
-"""The actions whose outcome is notified to whoever asked and to the row's departments (notices.outcomes)."""
+"""Declares the actions whose outcome is notified to the requester and to the row's departments.
+
+`notices.outcome_notifications` sends the notices.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
@@ -10,14 +13,15 @@ from nerima_core.organization.roles import Role
 
 @dataclass(frozen=True)
 class Subject:
-    """A kind of row. `name` is a format string over `row`; the other texts are paths of attributes.
+    """Describes a kind of row that notices are about: how to name it, where to link and whom to notify.
 
-    departments  each leads to a department, or to the rows that name several
-    page         a route and its argument, where the row has no URL of its own
-    request      the action by which somebody asks; whoever last did it is notified, in whatever department
-    lead         the path and subject of a row that it may take a step with, whose notice then stands for both
-    mail_name    a format string for the mail, in which `name` is the harmless name (notices.harmless_names)
-    named_by     leads to the row whose harmless name that is, if it is not this one
+    name         a format string over `row`
+    departments  attribute paths, each leading to a department or to rows that each have a department
+    page         a URL name and the attribute for its argument, if the row has no URL of its own
+    request      the requesting action; whoever last performed it is notified, in any department
+    lead         the attribute and Subject of a row that may change together with this one; one notice then covers both
+    mail_name    a format string for the email, where `name` is the mail-safe name (`notices.harmless_names`)
+    named_by     the attribute path to the row that supplies the mail-safe name, if it is another row
     """
 
     model: str
@@ -32,15 +36,16 @@ class Subject:
 
 @dataclass(frozen=True)
 class Outcome:
-    """`words` follow the subject's name, and then those of the `facts` (label: path) that the row has.
+    """Declares the notice that an action sends: its text, its trigger and any extra recipients.
 
-    The mail has the `facts` too, so they are only dates, numbers and choices. It never has the `typed_facts`.
+    The text is the subject's name, then `words`, then the non-empty `facts` (label: attribute path). The email includes
+    `facts`, so they must be only dates, numbers and choices. `typed_facts` are free text and are never emailed.
 
-    An action may write several rows, and a row twice. The write that counts is the one that alters the field
-    `changes` (to the value `to`, if given); without `changes`, any.
+    An action may write several rows, and a row twice. The notice is triggered by the write that changes the field
+    `changes` (to the value `to`, if given). If `changes` is empty, any write triggers it.
 
-    `task` is the code of the task that the row has become for its department; the notice is read once that is done.
-    `handlers` are the roles whose task it was, by the state that it leaves; they hear of it too.
+    `task` is the code of the task that the row becomes for its department; the notice is marked read once that is done.
+    `handlers` maps the row's previous status to the roles that were handling it, which are also notified.
     """
 
     subject: Subject
@@ -50,7 +55,7 @@ class Outcome:
     changes: str = "status"
     to: str = ""
     task: str = ""
-    before_upload: str = ""  # in place of `words` where the public pages are carried out as files
+    before_upload: str = ""  # replaces `words` if the public site is published by exporting files
     handlers: Mapping[str, tuple[Role, ...]] = field(default_factory=dict)
 
 
@@ -91,7 +96,7 @@ _USE = Subject(
     mail_name="案件「{name}」",
     named_by="proposal",
 )
-# An incident is named by its number: its title may tell of a person, and a notice leaves by mail.
+# An incident is named by its number, because its title may identify a person and notices are emailed.
 _INCIDENT = Subject(
     "incidents.Incident",
     "事故{row.receipt_number}",

@@ -6,7 +6,7 @@ from nerima_core.organization.roles import Role
 
 _ADMINISTRATORS = {Role.ADMIN: ward(), Role.SYSTEM: ward()}
 
-# Departments and people through time: the administrator changes them, the office reads.
+# Departments and staff over time: the administrator edits them and the office reads them.
 ORGANIZATION = {
     "department_list": page("組織の一覧", Role.ADMIN, Role.OFFICE),
     "view_department": page("組織の閲覧", Role.ADMIN, Role.OFFICE, only=READS),
@@ -21,8 +21,8 @@ ORGANIZATION = {
 
 _LAYOUTS = {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
 
-# Reference data; the command that seeds them runs as the system. Beside the rule of its page, a write asks the
-# master's own: edit_reference or edit_organization.
+# Reference data. The command that seeds it runs as the system. A write needs both the rule of its page and the rule of
+# its master table: `edit_reference` or `edit_organization`.
 REFERENCE = {
     "master_list": page("マスタ管理", Role.ADMIN, Role.OFFICE),
     "closed_day_list": page("閉庁日", Role.ADMIN, Role.OFFICE),

@@ -1,4 +1,4 @@
-"""The pages that need no rule, because anybody may open them; and the rules of the public site's upkeep."""
+"""The pages that anybody may open without a permission rule, and the rules for maintaining the public site."""
 
 from nerima_core.organization.permissions.grants import EDITS, READS, Rule, page, ward
 from nerima_core.organization.roles import Role
@@ -15,14 +15,15 @@ SITE = {
         "公表サイトへの掲載の記録の取消し", _OFFICE, needs_reason=True, reverse="record_site_upload"
     ),
 }
-# Steps that do nothing but publish or withdraw. Where files are carried out, their own message would say too much.
+# Actions that only publish or withdraw something. If the site is published by exporting files, their usual success
+# message is replaced, because nothing is public yet.
 PUBLISHING = frozenset({
     "publish_file_entry", "publish_migrated_files", "correct_file_entry", "remove_file_entry",
     "publish_minutes", "republish_minutes", "unpublish_minutes", "publish_opinion",
     "publish_incident", "publish_batch", "publish_yearly_table", "post_release",
     "publish_reports", "publish_errata", "withdraw_errata", "show_assessment",
 })  # fmt: skip
-# Steps that may change a public page besides.
+# The publishing actions, plus those that may change a public page as a side effect.
 AFFECTING_THE_SITE = PUBLISHING | {
     "clear_file", "withhold_opinion", "issue_council_letter",
     "register_activity", "undo_activity_registration", "number_activity", "abolish_activity", "transfer_activity",

@@ -29,7 +29,7 @@ _SEE_PROPOSAL = {
     Role.AUDITOR: ward(),
     Role.SYSTEM: ward(),
 }
-# Records that have been in force are open to all staff, those of open proposals as the proposal itself.
+# All staff may see records that have been in force. A record of an open proposal is as visible as the proposal.
 _SEE_RECORD = {
     **_SEE_PROPOSAL,
     **{role: Grant(Scope.OWN_OR_SHARED, besides=_SEE_PROPOSAL[role]) for role in (Role.IT, Role.SECRETARIAT)},
@@ -38,12 +38,12 @@ _SEE_RECORD = {
 
 
 def _council(*states: str) -> dict[Role, Grant]:
-    """What the office, the secretariat and the system do with the files that wait for the council."""
+    """Return grants for the office, the council secretariat and the system on all rows in `states`."""
     return {role: ward(*states) for role in (Role.OFFICE, Role.SECRETARIAT, Role.SYSTEM)}
 
 
 _WRITE = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT)}
-# What the head approved stays as it is; only a paper added after the acceptance is written later.
+# Papers that the department head approved are frozen. Only a paper added after acceptance can be edited later.
 _REQUESTED = Grant(Scope.REQUESTED, frozenset(WAITING))
 _WRITE_PAPER = {
     **dict.fromkeys(_WRITE, Grant(Scope.OWN, frozenset({DRAFT}), besides=_REQUESTED)),
@@ -74,7 +74,7 @@ RECORDS = {
         caution=irreversible_actions.REMOVED,
     ),
     "edit_partner": Rule("相手方の編集", {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward()}, only=EDITS),
-    # A part of create_partner and edit_partner. A partner's names and address hold for every department.
+    # Checked within `create_partner` and `edit_partner`, because all departments share a partner's names and address.
     "rename_partner": Rule("相手方の名称・住所の変更", {Role.OFFICE: ward(), Role.SYSTEM: ward()}, only=EDITS),
     "criterion_list": page("審議会事前一括承認基準", only=READS),
     "view_proposal": Rule("案件の閲覧", _SEE_PROPOSAL, only=READS),
@@ -95,7 +95,7 @@ RECORDS = {
     "open_sheet": Rule("下書きの記録票の確認", _WRITE),
     "answer_cell": Rule("記録票の欄の変更", _WRITE, only=EDITS),
     "edit_proposal": Rule("案件の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}, only=EDITS),
-    # The number comes from the ward's document system, before or after the decision.
+    # The number comes from the municipality's document management system, before or after the decision.
     "number_proposal": Rule(
         "文書番号・保存年限の記入",
         {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(*LEFT_THE_DEPARTMENT), Role.SYSTEM: ward()},
@@ -136,10 +136,10 @@ RECORDS = {
     "edit_checklist": Rule("チェックリストの記入", {**_WRITE_PAPER, Role.SYSTEM: ward(DRAFT)}, only=EDITS),
     "print_checklist": Rule("チェックリストの印刷", _SEE_PROPOSAL, only=READS),
     "proposal_checks": Rule("提出前の点検の閲覧", _SEE_PROPOSAL, only=READS),
-    # The department answers what is asked of its file; the head also while the file waits for approval.
+    # The department answers the checks on its proposal. Its head may also do so while the proposal awaits approval.
     "answer_check": Rule("点検への回答（該当なし）", _ANSWER_CHECK, reverse="take_back_answer"),
     "take_back_answer": Rule("点検への回答の取消し", _ANSWER_CHECK, reverse="answer_check"),
-    # Whoever may write them reads them while the file is looked through; then those of `read_cell_comments`.
+    # During a review, whoever may write comments may read them. Afterwards `read_cell_comments` applies.
     "comment_on_proposal": Rule(
         "欄へのコメント", {Role.HEAD: own(AWAITING_HEAD), Role.OFFICE: ward(SUBMITTED)}, only=EDITS
     ),
@@ -183,7 +183,8 @@ RECORDS = {
     "accept_proposal": Rule(
         "受理", {Role.OFFICE: ward(SUBMITTED), Role.SYSTEM: ward(SUBMITTED)}, reverse="undo_acceptance"
     ),
-    # 付議 and what comes of it: from the agenda and the outcomes of a meeting; decision and report also by hand.
+    # Referral to the council (付議) and its results. A meeting's agenda and outcomes trigger these actions; a decision
+    # or report can also be entered by hand.
     "schedule_proposal": Rule("付議", _council(ACCEPTED), reverse="unschedule_proposal"),
     "unschedule_proposal": Rule("付議の取りやめ", _council(SCHEDULED), reverse="schedule_proposal"),
     "report_instead": Rule(
@@ -238,7 +239,7 @@ RECORDS = {
         needs_reason=True,
         reverse="withdraw_proposal",
     ),
-    # Asked of the business: the office, which abolishes it, prepares the file for its department.
+    # Checked against the activity. The office, which abolishes it, may draft the proposal for its department.
     "end_activity_records": Rule(
         "業務の記録の一括終了の起案",
         {Role.CLERK: own("registered"), Role.HEAD: own("registered"), Role.OFFICE: ward("registered")},
@@ -250,11 +251,11 @@ RECORDS = {
         "正誤（決定後の訂正）", {Role.OFFICE: ward(*SETTLED, *WAITING)}, needs_reason=True, only=EDITS
     ),
     "correct_paper": Rule("資料の正誤", {Role.OFFICE: ward(*SETTLED)}, needs_reason=True, only=EDITS),
-    # What a 変更 under way copied with the slip in it; a part of these two.
+    # Part of `correct_record` and `correct_paper`: applies the correction to a pending change that copied the error.
     "carry_correction": Rule("変更前の正誤の引継ぎ", {Role.OFFICE: ward(*OPEN)}, needs_reason=True, only=EDITS),
 }
 
-# 移行: the office brings in the records of the former register, and their departments fill in what these lack.
+# Migration (移行): the office imports the previous register's records, and their departments fill in the gaps.
 RECORDS |= {
     "migrate_record": Rule(
         "既存の記録票の登録（移行）", {Role.OFFICE: ward(), Role.SYSTEM: ward()}, reverse="undo_migration"
@@ -267,7 +268,8 @@ RECORDS |= {
     ),
 }
 
-# 照会: seen by those who may see the file and have a hand in it. The states of an answer are the parties it waits for.
+# Inquiries (照会) are visible to those who may see the proposal and are involved in it. In the grants of
+# `answer_inquiry`, the "state" is the party whose answer is awaited.
 _SEE_INQUIRY = {
     Role.CLERK: Grant(Scope.OWN_OR_SHARED),
     Role.HEAD: Grant(Scope.OWN_OR_SHARED),
@@ -300,14 +302,14 @@ INQUIRIES = {
         },
         final=irreversible_actions.SENT,
     ),
-    # Only the side that asked may; the service knows which one that is.
+    # Only the party that made the inquiry may perform these actions. The service checks that.
     "ask_again": Rule("再度の照会", _HAVE_A_HAND, final=irreversible_actions.SENT),
     "close_inquiry": Rule("照会の終了", _HAVE_A_HAND, reverse="reopen_inquiry"),
     "reopen_inquiry": Rule("照会の終了の取消し", _HAVE_A_HAND, needs_reason=True, reverse="close_inquiry"),
 }
 RECORDS |= INQUIRIES
 
-# 監督: of what is in force, or was; complaints are not for all staff.
+# Supervision (監督) covers records that are or were in force. It may mention complaints, so not all staff see it.
 _SEE_SUPERVISION = {
     Role.CLERK: own(),
     Role.HEAD: own(),
@@ -340,12 +342,12 @@ SUPERVISION = {
 }
 RECORDS |= SUPERVISION
 
-# 期間の終わり: the question goes to the department, the answer comes from it.
+# When a record's period ends, its department is asked whether the work continues.
 RECORDS["answer_ending"] = Rule(
     "事業の継続の確認", {Role.CLERK: own(*_IN_FORCE), Role.HEAD: own(*_IN_FORCE)}, reverse="undo_ending_answer"
 )
 
-# The contract is signed, and the data are returned, after the acceptance.
+# The contract is signed and the data is returned only after acceptance, so these details are entered later.
 RECORDS["record_contract"] = Rule(
     "委託の契約内容の登録",
     {Role.CLERK: own(*_IN_FORCE), Role.HEAD: own(*_IN_FORCE), Role.OFFICE: ward(*_IN_FORCE)},
@@ -363,7 +365,7 @@ RECORDS["confirm_data_categories"] = Rule(
     "要配慮個人情報・特定個人情報の確認", RECORDS["record_contract"].grants, only=EDITS
 )
 
-# What changes after a step on one record or partner, and the ways back.
+# Later changes to a single record or partner, and the actions that undo them.
 _KEEP_PARTNERS = {Role.OFFICE: ward()}
 
 
@@ -424,7 +426,8 @@ RECORDS |= {
     ),
 }
 
-# A new business is registered beside its proposal. A sheet that has taken effect also needs `correct_record`.
+# A new activity is registered alongside its proposal. Linking a record that has taken effect also requires
+# `correct_record`.
 _NOT_CLOSED = [*OPEN, *CONCLUDED]
 _REGISTER = {Role.CLERK: own(*_NOT_CLOSED), Role.HEAD: own(*_NOT_CLOSED)}
 RECORDS["start_registration"] = Rule("案件からの業務登録の起案", _REGISTER, reverse="withdraw_activity")

@@ -1,4 +1,7 @@
-"""権限表の中身（写しの作成）: originals open to the office and to the department that holds them, never to 監査."""
+"""Permission rules for making redacted copies (写しの作成).
+
+Originals are open to the office and to the department that owns them, never to auditors.
+"""
 
 from nerima_core.organization.permissions.disclosures import DECIDED, OPEN
 from nerima_core.organization.permissions.grants import EDITS, READS, Grant, Rule, Scope, own, ward
@@ -6,7 +9,7 @@ from nerima_core.organization.permissions.irreversible_actions import Cause
 from nerima_core.organization.roles import Role
 
 _RUNNING = (OPEN, DECIDED)
-# The office's own 課長 may be the second person, and sees a document once a copy of it is handed in.
+# The head of the privacy office may act as the second checker, and sees a document once its copy is submitted.
 _HANDED_IN = Grant(Scope.ADDRESSED, frozenset(_RUNNING))
 _SEE = {Role.CLERK: own(), Role.HEAD: Grant(Scope.OWN, besides=_HANDED_IN), Role.OFFICE: ward()}
 _EDIT = {Role.OFFICE: ward(*_RUNNING), Role.SYSTEM: ward(*_RUNNING)}

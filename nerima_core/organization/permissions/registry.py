@@ -27,7 +27,7 @@ _SEE_ACTIVITY = {
     Role.AUDITOR: ward(),
     Role.SYSTEM: ward(),
 }
-# The office takes no draft away from its department; what was submitted, it may.
+# The office may withdraw a submitted filing, but not a department's draft.
 _WITHDRAW = {
     Role.CLERK: own(DRAFT, AWAITING_HEAD, SUBMITTED),
     Role.HEAD: own(DRAFT, AWAITING_HEAD, SUBMITTED),
@@ -157,7 +157,7 @@ REGISTRY = {
         caution="取り消した場合も、公表した事実は残ります。公表している記載は、取消しの日に再び修正します。",
     ),
     "undo_entry_update": Rule("変更の一括反映の取消し", _TRANSFER, needs_reason=True, reverse="update_entries"),
-    # 予定の変更: asked of a version of whichever register.
+    # Plan changes (予定の変更): a request is checked against the version concerned, from any register.
     "submit_plan_change": Rule("予定の変更の申請", _DISMISS, reverse="withdraw_plan_change"),
     "view_planchange": Rule("予定の変更の閲覧", _SEE_ACTIVITY),
     "approve_plan_change": Rule("予定の変更の課長承認", _APPROVE, reverse="withdraw_plan_change"),
@@ -168,7 +168,7 @@ REGISTRY = {
         "予定の変更の差戻し・取下げ", _WITHDRAW, needs_reason=True, reverse="submit_plan_change"
     ),
     "undo_plan_change": Rule("予定の変更の受理の取消し", _CORRECT, needs_reason=True, reverse="submit_plan_change"),
-    # 台帳の点検: asked of the row that no longer fits, of whichever register.
+    # Consistency check (台帳の点検): a dismissal is checked against the inconsistent row, from any register.
     "misfit_list": page("台帳の点検の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
     "dismiss_misfit": Rule("対応不要の登録", _DISMISS, needs_reason=True, reverse="undo_dismissal"),
     "undo_dismissal": Rule("対応不要の取消し", _DISMISS, needs_reason=True, reverse="dismiss_misfit"),
@@ -177,7 +177,7 @@ REGISTRY = {
 _DRAFT_FILE = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT), Role.SYSTEM: ward(DRAFT)}
 _COUNT_FILE = {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.SYSTEM: ward()}
 _PUBLISH_FILE = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
-# 個人情報ファイル is seen as 業務登録: registered ones by all staff.
+# Personal information files are as visible as activities: all staff may see the registered ones.
 FILES = {
     "personal_file_list": page("個人情報ファイルの一覧", only=READS),
     "view_personalfile": Rule("個人情報ファイルの閲覧", _SEE_ACTIVITY, only=READS),
@@ -227,7 +227,7 @@ FILES = {
         needs_reason=True,
         reverse="withdraw_personal_file",
     ),
-    # The department that took over knows best which files are its own; nothing but the names can change.
+    # The successor department knows best which files are its own. This action can change only the names.
     "rename_file_section": Rule(
         "所管課の名称の変更",
         {

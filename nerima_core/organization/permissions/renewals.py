@@ -9,7 +9,7 @@ _OWN = dict.fromkeys(DEPARTMENT, own())
 RENEWALS = {
     "renew_contracts": Rule("年度更新の入力", _OWN, reverse="withdraw_renewal"),
     "view_renewalbatch": Rule("年度更新の閲覧", {**_OWN, Role.OFFICE: ward(), Role.AUDITOR: ward()}, only=READS),
-    # These two are buttons of the table.
+    # The next two actions are buttons on the renewal table and have no page of their own.
     "request_renewal": Rule("年度更新の承認依頼", {Role.CLERK: own(DRAFT)}, reverse="return_renewal"),
     "submit_renewal": Rule("自ら入力した年度更新の承認", {Role.HEAD: own(DRAFT)}, reverse="undo_renewal"),
     "approve_renewal": Rule("年度更新の承認", {Role.HEAD: own(AWAITING_HEAD)}, reverse="undo_renewal"),

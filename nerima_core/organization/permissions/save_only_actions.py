@@ -1,6 +1,6 @@
-"""The actions that only save a form, and so write no history unless something changes (`history.no_op_saves`).
+"""Lists the actions that only save a form, and so write no history unless something changes (`history.no_op_saves`).
 
-Every other action is an act in itself: a confirmation, a refresh, a look or a step counts even if no column changes.
+Any other action, such as a confirmation, a refresh or a logged view, is recorded even if no column changes.
 """
 
 from nerima_core.history.actions import Effect
@@ -13,11 +13,11 @@ _OTHERS = {
     *("answer_duties", "decide_publication", "number_proposal", "record_replies", "record_approval"),
     *("end_assessed_work", "assign_turn", "choose_mail", "choose_modules", "answer_cell", "record_distribution"),
 }
-_ACTS = {"edit_yearly_table"}  # it confirms the table against the incidents of that moment
+_ACTS = {"edit_yearly_table"}  # saving also confirms the table against the current incidents
 
 
 def effect_of(action: str, rule: Rule) -> Effect:
-    """SAVE for those, LOOK for what only reads, else ACT."""
+    """Classify an action for the audit trail: SAVE if it only saves a form, LOOK if it only reads, otherwise ACT."""
     if rule.only is EDITS and action not in _ACTS and (action.startswith(_PREFIXES) or action in _OTHERS):
         return Effect.SAVE
     return Effect.LOOK if rule.only is READS else Effect.ACT

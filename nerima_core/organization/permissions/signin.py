@@ -5,7 +5,7 @@ from nerima_core.organization.permissions.grants import EDITS, READS, Rule, page
 from nerima_core.organization.permissions.irreversible_actions import Cause
 from nerima_core.organization.roles import Role
 
-# One's own sign-in; the names that begin with mfa_ are those by which django-allauth leads to its pages.
+# A user's own sign-in settings. The names that begin with mfa_ are django-allauth's URL names.
 SIGN_IN = {
     "mfa_index": page("ログインの設定", only=READS),
     "end_sessions": page("他の端末のログアウト", only=EDITS),

@@ -1,4 +1,4 @@
-"""The status codes that grants name. The apps that define them are above this one."""
+"""The status codes used in permission grants, repeated here because the apps that define them cannot be imported."""
 
 DRAFT = "draft"
 AWAITING_HEAD = "awaiting_head"

@@ -13,7 +13,7 @@ _READ_SURVEYS = {Role.OFFICE: ward(), Role.AUDITOR: ward(), Role.SYSTEM: ward()}
 _SEE_SURVEY_SHEET = {**_READ_SURVEYS, Role.CLERK: own(), Role.HEAD: own()}
 _RUN_SURVEY = {Role.OFFICE: ward("open"), Role.SYSTEM: ward("open")}
 _ANSWER_SURVEY = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.SYSTEM: ward(DRAFT)}
-# 状況調査: the office runs it, each department answers its own sheet.
+# The office runs the survey (状況調査), and each department answers its own sheet.
 SURVEYS = {
     "survey_list": page("状況調査の一覧", Role.OFFICE, Role.AUDITOR),
     "view_survey": Rule("状況調査の閲覧", _READ_SURVEYS),

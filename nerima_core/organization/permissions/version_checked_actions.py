@@ -1,6 +1,6 @@
-"""The actions that are taken on what their page showed, and refused when that has changed (web.page_versions).
+"""Lists the actions that are rejected if the data on their page has changed since it was shown (`web.page_versions`).
 
-Each has the parts that its page shows besides the row, as `app.Model.foreign_key`; a part comes after its parent.
+Each maps to the related rows that its page shows besides the main row, as `app.Model.foreign_key`, parents first.
 """
 
 _PROPOSAL = (

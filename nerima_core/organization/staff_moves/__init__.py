@@ -1,1 +1,4 @@
-"""一括異動: many people move on one day, from one table; it and a reorganisation can be cancelled until that day."""
+"""Bulk staff moves (一括異動), which reassign many people on one date from one table.
+
+Moves and reorganisations can be cancelled until they take effect.
+"""

@@ -1,7 +1,7 @@
-"""異動・改正の取消し: until its day, a change is put back as if it had never been entered.
+"""Cancels staff moves and reorganisations (異動・改正の取消し) that have not taken effect yet.
 
-What a change created is marked as cancelled, and what it ended lasts again. Roles of somebody who has moved on in the
-meantime stay as they are.
+Rows that the change created are marked as cancelled, and rows that it ended get their previous end date back. The role
+assignments of people who have since moved elsewhere are left unchanged.
 """
 
 from collections.abc import Callable, Iterable, Mapping
@@ -22,20 +22,23 @@ from nerima_core.organization.staff_moves.hooks import followers
 from nerima_core.organization.staff_moves.staff import Staff
 from nerima_core.organization.staff_moves.undo_log import entered_at, entries, values_of
 
-# (the ids of each ended department's successors, by its id; the day; the write): puts a higher app's rows back.
+# Restores a higher app's rows. Takes {ended department id: successor ids}, the change's date and the write context.
 Reverser = Callable[[Mapping[int, set[int]], date, WriteContext], None]
 _REVERSERS: list[Reverser] = []
 SHOWN = 3
 
 
 def register(reverser: Reverser) -> None:
-    """For an app with a `reassignment.Share` that MOVES; called in `AppConfig.ready`."""
+    """Register a callback that restores an app's rows when a reorganisation is cancelled.
+
+    An app whose `reassignment.Share` uses `Way.MOVES` calls this in `AppConfig.ready`.
+    """
     if reverser not in _REVERSERS:
         _REVERSERS.append(reverser)
 
 
 def obstacle(change: OrganizationChange, today: date) -> str:
-    """Why it cannot be cancelled, as far as that is known beforehand; empty when it can."""
+    """Return why `change` cannot be cancelled, or "" if no reason is known before trying."""
     if change.is_cancelled:
         return f"{change}は、既に取り消されています。"
     if change.on <= today:
@@ -49,7 +52,10 @@ def obstacle(change: OrganizationChange, today: date) -> str:
 @write_lock.named_transaction("組織改正・異動の取消し")
 @keeping_an_administrator()
 def cancel_change(change: OrganizationChange, *, actor: Actor, reason: str) -> list[Assignment]:
-    """Returns the roles that were left as they are. Raises DomainError, LastAdministrator, ApprovalRequired."""
+    """Cancel staff moves or a reorganisation before it takes effect, and return the role assignments not restored.
+
+    Raises DomainError, LastAdministrator, ApprovalRequired.
+    """
     write, today = WriteContext(actor, change.cancel_action, reason), timezone.localdate()
     rules.require_action(actor, write.action)
     change = OrganizationChange.objects.select_for_update().get(pk=change.pk)
@@ -70,7 +76,7 @@ def cancel_change(change: OrganizationChange, *, actor: Actor, reason: str) -> l
 
 
 def _overlap(one: OrganizationChange, other: OrganizationChange) -> bool:
-    """The same person, or a department that one of them ends or creates."""
+    """Return whether two changes affect the same user, or one involves a department that the other ends or creates."""
     return not set(one.undo_log["users"]).isdisjoint(other.undo_log["users"]) or any(
         not entries(first, Department).keys().isdisjoint(second.undo_log["departments"])
         for first, second in ((one, other), (other, one))
@@ -82,7 +88,7 @@ def _restore_roles(change: OrganizationChange, today: date, write: WriteContext)
     rows = Assignment._base_manager.select_related("user", "department__parent").in_bulk(logged)
     rows |= {row.pk: row for row in staff.rows}
     created = [rows[pk] for pk, entry in logged.items() if entry["before"] is None]
-    # Whoever has been moved elsewhere since must not get a role back.
+    # A user who has since been moved elsewhere must not get the old role back.
     gone, leavers = {row.user_id for row in created if row.is_cancelled}, _moved_on(change)
     written = _merge_carried(change, staff) if change.kind == ChangeKind.REORGANIZATION else set()
     left = []
@@ -93,7 +99,7 @@ def _restore_roles(change: OrganizationChange, today: date, write: WriteContext)
             row.is_cancelled = True
             continue
         changed = {name: value for name, value in entry["before"].items() if value != entry["after"][name]}
-        # A reorganisation that has taken effect since has passed the end on to the role's continuation.
+        # A reorganisation that has since taken effect has moved the end date to the assignment's continuation.
         course = staff.course(row) if changed.keys() == {"valid_to"} else [row]
         target = next((one for one in course if _has(one, entry["after"], changed)), None)
         is_gone = row.user_id in gone or (row.is_cancelled and row.user_id in leavers)
@@ -112,19 +118,22 @@ def _has(row: Assignment, values: Mapping[str, Any], names: Iterable[str]) -> bo
 
 
 def _moved_on(change: OrganizationChange) -> set[int]:
-    """The users who have left a role by a later table, which has taken effect."""
+    """Return the ids of the users whose role assignments were ended by staff moves entered after `change`."""
     later = OrganizationChange.objects.filter(pk__gt=change.pk, kind=ChangeKind.MOVES, is_cancelled=False)
     return {pk for other in later for pk in other.undo_log["leavers"]}
 
 
 def _merge_carried(change: OrganizationChange, staff: Staff) -> set[Assignment]:
-    """A role and its continuation are one again, also of somebody who has come since. Returns both."""
+    """Rejoin each role assignment that the reorganisation cut short with its continuation, which is marked cancelled.
+
+    This includes assignments entered after the reorganisation. Return both rows of each pair, without saving them.
+    """
     ended, logged, last = entries(change, Department), entries(change, Assignment), change.undo_log["last_assignment"]
     cut = [row for row in staff.rows if row.department_id in ended and row.valid_to == change.on]
     pairs = [(row, staff.continuation(row)) for row in cut if row.pk in logged or row.pk > last]
     merged = [(row, carried) for row, carried in pairs if carried is not None and carried.pk > last]
     for row, carried in merged:
-        # Two merged departments share one continuation, whose end is only the first one's.
+        # Two merged departments share one continuation, whose end date comes from only the first assignment.
         is_untouched = carried.pk in logged and _has(carried, logged[carried.pk]["after"], ["valid_to"])
         if is_untouched and (before := logged.get(row.pk, {}).get("before")):
             row.valid_to = before["valid_to"] and date.fromisoformat(before["valid_to"])
@@ -168,7 +177,10 @@ def _restore_departments(change: OrganizationChange, write: WriteContext) -> Non
 
 
 def _require_unused(created: list[Department], on: date, actor: Actor) -> None:
-    """Whatever still names a department that will not come into being was entered for it since."""
+    """Raise DomainError if any row still refers to a department that the cancelled reorganisation would have created.
+
+    Such rows were entered after the reorganisation was registered.
+    """
     ids = [row.pk for row in created]
     found = [f"下位の組織{_named(below)}"] if (below := list(Department.objects.filter(parent__in=ids))) else []
     for share in reassignment.shares() if ids else ():

@@ -1,4 +1,7 @@
-"""Higher apps whose own lists of staff follow a table of moves. They register in `AppConfig.ready`."""
+"""Hooks that let higher apps update their own staff lists during a bulk staff move.
+
+Apps register them in `AppConfig.ready`.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -11,11 +14,11 @@ from nerima_core.organization.models import Department, User
 
 @dataclass(frozen=True)
 class Move:
-    """One person of a table, with or without an account.
+    """One person's move in a bulk staff move. The person may have no account.
 
-    number       職員番号 in half-width characters; of somebody with an account, the 利用者名
-    departments  where the table puts the person from its day on; empty for who leaves (退職)
-    keeps        兼務: the person also stays where they are, so nothing of theirs ends
+    number       the staff number (職員番号) in half-width characters; the username for someone with an account
+    departments  the person's departments from the move date on; empty for someone who leaves service (退職)
+    keeps        a concurrent post (兼務): the person also keeps their current posts, so nothing ends
     """
 
     number: str
@@ -25,24 +28,30 @@ class Move:
     keeps: bool = False
 
     def leaves(self, department_ids: Collection[int]) -> bool:
-        """Whether the person is in none of these afterwards; pass a department with its successors on the day."""
+        """Return whether the move leaves the person in none of these departments; False for a concurrent post.
+
+        Pass a department together with its successors on the move date.
+        """
         return not self.keeps and not any(one.pk in department_ids for one in self.departments)
 
 
 class Follower(Protocol):
-    """A list of staff. `save` and `cancel` run in the table's transaction; a DomainError refuses the whole step."""
+    """The interface of an app's own staff list that is updated along with a bulk staff move.
 
-    code: str  # stored with each table
-    title: str  # heads its lines in the preview
+    `save` and `cancel` run in the move's transaction, and a DomainError aborts the whole operation.
+    """
+
+    code: str  # identifies this list's data in the undo log
+    title: str  # the heading above this list's lines in the preview
 
     def known(self, numbers: Collection[str], on: date) -> Mapping[str, str]:
-        """Those of `numbers` that it lists, each with the person's name: their rows are no error."""
+        """Return {staff number: name} for the `numbers` that are in this list, so that their rows are not errors."""
 
     def preview(self, moves: Sequence[Move], on: date) -> Sequence[str]:
-        """What `save` would do, a sentence each."""
+        """Return one sentence for each change that `save` would make."""
 
     def save(self, moves: Sequence[Move], on: date, write: WriteContext) -> Any:
-        """Follow the moves. Returns JSON, which is stored for `cancel`."""
+        """Apply the moves to this staff list, and return JSON-serializable data that is stored for `cancel`."""
 
     def cancel(self, saved: Any, on: date, write: WriteContext) -> None:
         """Undo `save`, which returned `saved`. Called only before `on`."""
@@ -52,10 +61,10 @@ _FOLLOWERS: dict[str, Follower] = {}
 
 
 def register(follower: Follower) -> None:
-    """The same code registered again replaces itself."""
+    """Register a staff list to be updated by bulk staff moves, replacing any that has the same code."""
     _FOLLOWERS[follower.code] = follower
 
 
 def followers() -> list[Follower]:
-    """In the order of their registration."""
+    """Return the staff lists that bulk staff moves update, in order of registration."""
     return list(_FOLLOWERS.values())

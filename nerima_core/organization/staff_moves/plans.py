@@ -1,4 +1,4 @@
-"""What a table of moves does. The preview shows this plan, and the service writes the same one."""
+"""Works out the effects of a bulk staff move. The preview shows this plan, and the service saves the same plan."""
 
 import hashlib
 from collections import defaultdict
@@ -23,12 +23,12 @@ from nerima_core.organization.staff_moves.staff import Staff
 
 @dataclass(frozen=True)
 class StaffMoveLine:
-    """A row of the table. A person has one for each role that they hold from the day.
+    """One row of a staff move table. A person has one row for each role that they have from the move date on.
 
-    department  None for who leaves
-    role        empty: as before
-    is_title    `role` was read from a job title, which tells heads from the others and knows no other role
-    keeps       兼務: nothing of the person's ends
+    department  None for someone who leaves service
+    role        empty to keep the previous role
+    is_title    `role` was derived from a job title, which only distinguishes department heads from other staff
+    keeps       a concurrent post (兼務): none of the person's assignments end
     """
 
     user: User | None
@@ -44,7 +44,10 @@ class StaffMoveLine:
 
 @dataclass
 class Person:
-    """What happens to somebody who has a row, or is named as a successor, or stands in for who leaves."""
+    """The effects of a staff move on one person: the role assignments that end, begin and stay, and the successor.
+
+    The person has a row in the table, is named as a successor, or stands in for someone who leaves.
+    """
 
     name: str
     user: User | None
@@ -53,26 +56,26 @@ class Person:
     beginning: list[Assignment] = field(default_factory=list)
     staying: list[Assignment] = field(default_factory=list)
     successor: User | None = None
-    work: list[str] = field(default_factory=list)  # once `Plan.count_work` has run
+    work: list[str] = field(default_factory=list)  # filled in by `Plan.count_work`
 
     @property
     def is_changed(self) -> bool:
-        """Whether anything is written."""
+        """Whether the move ends or begins a role assignment of this person, or names a successor."""
         return bool(self.ending or self.beginning or self.successor)
 
     @property
     def move(self) -> Move:
-        """For the followers."""
+        """This person's table rows summarized as a `Move`, for the staff lists of other apps."""
         first, keeps = self.lines[0], all(line.keeps for line in self.lines)
         departments = tuple(dict.fromkeys(line.department for line in self.lines if line.department))
         return Move(first.number or (self.user.username if self.user else ""), self.name, self.user, departments, keeps)
 
 
 class Plan:
-    """`faults` refuse the table; `warnings` do not.
+    """The computed effects of a bulk staff move. `faults` prevent saving it; `warnings` do not.
 
-    A person's rows say all that they hold from the day, so a role that was entered for the same day is void too,
-    unless `keeps_entered`.
+    A person's rows list all their roles from the move date on. An assignment already entered to start on that date is
+    therefore cancelled too, unless `keeps_entered` is set.
     """
 
     def __init__(self, lines: Sequence[StaffMoveLine], on: date, *, actor: Actor, keeps_entered: bool = False) -> None:
@@ -98,18 +101,18 @@ class Plan:
 
     @property
     def people(self) -> list[Person]:
-        """In the order of the table."""
+        """The people affected by the move, in table order."""
         return list(self._people.values())
 
     @cached_property
     def followed(self) -> list[tuple[str, Sequence[str]]]:
-        """The title and the lines of each follower that has anything to do."""
+        """The title and preview lines of each other app's staff list that the move would change."""
         said = [(follower.title, follower.preview(self.moves, self.on)) for follower in followers()]
         return [(title, lines) for title, lines in said if lines]
 
     @property
     def details(self) -> list[str]:
-        """A line for each person, as it is stored."""
+        """The summary lines stored with the change: one per changed person, then those of other apps' staff lists."""
         lines = []
         for person in (one for one in self.people if one.is_changed):
             parts = [f"終了 {self.words(row)}" for row in person.ending]
@@ -120,17 +123,23 @@ class Plan:
 
     @property
     def digest(self) -> str:
-        """Differs when the plan is no longer the one that somebody has seen."""
+        """A hash of the plan's date, details and warnings, used to detect that it has changed since the preview."""
         return hashlib.sha256("\n".join([str(self.on), *self.details, *self.warnings]).encode()).hexdigest()
 
     def words(self, row: Assignment) -> str:
-        """「区民部 収納課　所管課 担当」, and its first day unless it holds until or from the table's day."""
+        """Return a label for a role assignment, such as 「区民部 収納課　所管課 担当」.
+
+        The start date is added if it is after the move date, or if a stored assignment starts on the move date.
+        """
         is_dated = row.valid_from and (row.valid_from > self.on or (row.pk and row.valid_from == self.on))
         since = f"（{format_date(row.valid_from)}からの予定）" if row.valid_from and is_dated else ""
         return f"{row.department.full_name}　{row.title}{since}"
 
     def count_work(self) -> None:
-        """Fill in what each person leaves unfinished; queries for each, so only for the preview."""
+        """Fill in `Person.work` with counts of the unfinished work that each person leaves behind.
+
+        This runs queries for each person, so use it only for the preview.
+        """
         ties = [(after, before) for after, before, on in self._handed if on < self.on]
         for person in self.people:
             if person.user and person.lines and (left := self._left(person, person.user)):
@@ -139,7 +148,7 @@ class Plan:
                 person.work = [f"{label} {count:,}件" for label, count in counts if count]
 
     def _left(self, person: Person, user: User) -> set[int]:
-        """The departments whose work the person gives up."""
+        """Return the ids of the departments whose work the person gives up."""
         rows = [row for row in self.staff.rows if row.user == user] if person.successor else person.ending
         return {row.department_id for row in rows if self.staff.is_from_before(row)}
 
@@ -184,14 +193,14 @@ class Plan:
             return [role for role in here if role != Role.HEAD] or [Role.CLERK]
         if line.role or here:
             return [line.role] if line.role else here
-        # The roles of the offices read the whole municipality's data: they never go along by themselves.
+        # Office roles can read the whole municipality's data, so they are never carried over automatically.
         if (roles := {row.role for row in held}) in ({Role.CLERK}, {Role.HEAD}):
             return list(roles)
         self._refuse(line, "異動先での役割を入力してください。")
         return []
 
     def _end(self, first: Assignment) -> None:
-        """With what a reorganisation has carried over, and whoever stands in for it."""
+        """Plan the end of a role assignment, of its continuations after reorganisations, and of its stand-ins."""
         for row in self.staff.course(first):
             if row in self._ending or row.valid_to == self.on:
                 continue
@@ -202,7 +211,9 @@ class Plan:
                     self._end(deputy)
 
     def _begin(self, person: Person, user: User, department: Department, role: str) -> None:
-        """It goes on through the reorganisations that are already entered for later days."""
+        """Plan a new role assignment from the move date, continued through any reorganisations entered
+        for later dates.
+        """
         row = Assignment(user=user, department=self.staff.departments[department.pk], role=role, valid_from=self.on)
         person.beginning.append(row)
         while (end := row.department.valid_to) and row.valid_from and end > row.valid_from:
@@ -217,7 +228,10 @@ class Plan:
             person.beginning.append(row)
 
     def _hand_over(self, person: Person, user: User) -> None:
-        """A successor without a row of their own gets the roles that end, beside those that they hold."""
+        """Validate and record the person's successor.
+
+        A successor who has no row in the table also gets the person's ending roles, in addition to their own.
+        """
         named = [(line, line.successor) for line in person.lines if line.successor]
         if not named:
             return
@@ -253,12 +267,18 @@ class Plan:
                 self._begin(heir, successor, row.department, row.role)
 
     def _has_other_successor(self, user: User, successor: User) -> bool:
-        """Who would keep the roles that they were given. From its day on, a table can no longer be cancelled."""
+        """Return whether a different successor is already registered for `user` on a move date still in the future.
+
+        That successor would keep the roles already given to them. Once the date has come, the earlier move can no
+        longer be cancelled, so the result is False.
+        """
         named = {after for after, before, on in self._handed if (before, on) == (user.pk, self.on)}
         return self.on > timezone.localdate() and bool(named - {successor.pk})
 
     def _after(self) -> list[Assignment]:
-        """Who holds what on the day, without deputies."""
+        """Return the role assignments that will be in force on the move date, without stand-ins or users out of
+        service.
+        """
         rows = [row for row in self.staff.rows if row not in self._ending and row.valid_to != self.on]
         rows += [row for person in self.people for row in person.beginning]
         return [
@@ -266,7 +286,10 @@ class Plan:
         ]
 
     def _check_departments(self) -> None:
-        """Those that somebody leaves or joins, and those that begin on the day."""
+        """Add warnings for departments left with no head or several heads, or with nobody in a role that they had.
+
+        Only departments that someone leaves or joins, or that begin on the move date, are checked.
+        """
         holders: dict[tuple[int, str], dict[int, str]] = defaultdict(dict)
         for row in self._after():
             holders[row.department_id, row.role][row.user_id] = row.user.name

@@ -1,4 +1,4 @@
-"""一括異動: writes a plan."""
+"""Saves a bulk staff move (一括異動)."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -21,16 +21,16 @@ NOTHING_MOVES = "この表で変わる担当はありません。既に登録さ
 
 
 class PlanChanged(DomainError):
-    """The roles or departments are no longer those of the preview."""
+    """Raised when role assignments or departments have changed since the staff move was previewed."""
 
     default_message = "確認の後に、担当または組織が変更されました。内容を確認して、もう一度登録してください。"
 
 
 @write_lock.named_transaction("一括異動")
 def move_staff(lines: Sequence[StaffMoveLine], *, on: date, actor: Actor, reason: str, seen: str) -> OrganizationChange:
-    """一括異動: all of the table or nothing. `seen` is the digest of the plan that was previewed.
+    """Validate and save a bulk staff move (一括異動), all or nothing. `seen` is the digest of the previewed plan.
 
-    Raises ValidationError with the plan's faults, PlanChanged, ReasonRequired, NotPermitted.
+    Raises ValidationError with the plan's errors, PlanChanged, ReasonRequired, NotPermitted.
     """
     rules.require_action(actor, "move_staff")
     lock_organization()
@@ -47,7 +47,10 @@ def move_staff(lines: Sequence[StaffMoveLine], *, on: date, actor: Actor, reason
 
 @keeping_an_administrator()
 def save_plan(plan: Plan, write: WriteContext) -> OrganizationChange:
-    """A role that would begin on the day or later is cancelled instead of ended."""
+    """Save the plan's role assignments and hand-overs, and return the OrganizationChange that records them.
+
+    An ending assignment that would start on or after the move date is cancelled instead of ended.
+    """
     first, more = plan.moves[0].name, len(plan.moves) - 1
     title = f"{first}ほか{more:,}人" if more else first
     change = OrganizationChange(kind=ChangeKind.MOVES, on=plan.on, title=title, details="\n".join(plan.details))

@@ -1,4 +1,4 @@
-"""Who holds which role where, from a day on; read once for a whole table."""
+"""An in-memory snapshot of departments and role assignments from a date on, loaded once per bulk staff move."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -11,7 +11,7 @@ from nerima_core.organization.models.walking import reached
 
 
 class Staff:
-    """The departments, their successions, and the assignments that have not ended before `on`."""
+    """A snapshot of the departments, their successions, and the role assignments that have not ended before `on`."""
 
     def __init__(self, on: date) -> None:
         self.on = on
@@ -24,15 +24,15 @@ class Staff:
             self._by_user[row.user_id].append(row)
 
     def of(self, user: int) -> list[Assignment]:
-        """What the user holds on the day or later."""
+        """Return the user's role assignments that are in force on or after the snapshot date."""
         return [row for row in self._by_user[user] if row.valid_to != self.on]
 
     def has_begun(self, row: Assignment) -> bool:
-        """By the day."""
+        """Return whether the role assignment starts on or before the snapshot date."""
         return row.valid_from is None or row.valid_from <= self.on
 
     def continuation(self, row: Assignment) -> Assignment | None:
-        """The same role in the department that takes over on the day that `row` ends."""
+        """Return the assignment that continues `row` in a successor department from the day `row` ends, or None."""
         for later in self._by_user[row.user_id]:
             is_alike = (later.role, later.stands_in_for_id) == (row.role, row.stands_in_for_id)
             tie = (row.department_id, later.department_id, row.valid_to)
@@ -41,26 +41,30 @@ class Staff:
         return None
 
     def course(self, row: Assignment) -> list[Assignment]:
-        """`row` and its continuations through the reorganisations to come."""
+        """Return the role assignment followed by its continuations through later reorganisations."""
         later = self.continuation(row)
         return [row, *(self.course(later) if later else ())]
 
     def is_from_before(self, row: Assignment) -> bool:
-        """Whether it was held the day before, maybe under the department's former name."""
+        """Return whether the assignment began before the snapshot date, or continues one from a
+        department ending then.
+        """
         if row.valid_from is None or row.valid_from < self.on:
             return True
         return row.valid_from == self.on and any(self.continuation(one) == row for one in self._by_user[row.user_id])
 
     def successor(self, department: Department) -> Department | None:
-        """Who takes all its work over when it ends."""
+        """Return the single department that takes over when `department` ends; None if there is none or it is split."""
         after = [pk for before, pk, on in self.ties if (before, on) == (department.pk, department.valid_to)]
         found = self.departments.get(after[0]) if len(after) == 1 else None
         return found if found and department.valid_to and found.exists_on(department.valid_to) else None
 
     def with_successors(self, departments: Iterable[int]) -> set[int]:
-        """Of any day."""
+        """Return the given department ids plus those of all their direct and indirect successors, at any date."""
         return reached(departments, [(before, after) for before, after, _ in self.ties])
 
     def with_predecessors(self, departments: Iterable[int]) -> set[int]:
-        """Those whose work they have taken over by the day."""
+        """Return the given department ids plus those of all departments whose work they took over by the
+        snapshot date.
+        """
         return reached(departments, [(after, before) for before, after, on in self.ties if on <= self.on])

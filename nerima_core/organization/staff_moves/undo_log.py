@@ -1,4 +1,4 @@
-"""Notes what a step writes to departments and people, so that `cancellations` can put it back."""
+"""Records what staff moves and reorganisations write, so that `cancellations` can undo it."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
@@ -15,7 +15,7 @@ from django.utils.text import Truncator
 from nerima_core.history.write_context import WriteContext
 from nerima_core.organization.models import Assignment, Department, HandOver, OrganizationChange, Succession
 
-# The columns that a step changes in rows that were there before it.
+# The columns that a change may alter in existing rows.
 COLUMNS: dict[Any, tuple[str, ...]] = {
     Department: ("valid_from", "valid_to"),
     Succession: (),
@@ -26,7 +26,7 @@ _written: ContextVar[dict[Any, Counter[int]] | None] = ContextVar("undo_log", de
 
 
 def note_written(sender: Any, rows: Sequence[Any], **kwargs: Any) -> None:
-    """Receiver of `rows_written`."""
+    """Count the saves of each row while an undo log is being recorded. This receives the `rows_written` signal."""
     if (written := _written.get()) is not None:
         written[sender] += Counter(row.pk for row in rows)
 
@@ -45,23 +45,26 @@ def recorded(change: OrganizationChange, write: WriteContext) -> Iterator[None]:
 
 
 def entered_at(change: OrganizationChange) -> datetime | None:
-    """The moment before its first write; None for one of an earlier release."""
+    """Return the time just before the change's first write, or None if an earlier release entered the change."""
     return parse_datetime(change.undo_log.get("entered_at", ""))
 
 
 def entries(change: OrganizationChange, model: Any) -> dict[int, dict[str, Any]]:
-    """By key, the `before` (None for a new row) and `after` of the rows of `model` that were written."""
+    """Return the undo log entries of `model` by primary key, each with `before` (None for a new row) and `after`."""
     return {entry["pk"]: entry for entry in change.undo_log[model._meta.model_name]}
 
 
 def values_of(row: Any, model: Any) -> dict[str, Any]:
-    """Of a row or a history row, as the log holds them."""
+    """Return the logged columns of a row or history row in the undo log's format, with dates as ISO strings."""
     values = {name: getattr(row, name) for name in COLUMNS[model]}
     return {name: value.isoformat() if isinstance(value, date) else value for name, value in values.items()}
 
 
 def _log(written: dict[Any, Counter[int]]) -> dict[str, Any]:
-    """With the users and departments concerned, by which a later change is known to stand on this one."""
+    """Build the undo log from the history of the written rows.
+
+    It also lists the users and departments affected, which shows whether a later change depends on this one.
+    """
     log: dict[str, Any] = {model._meta.model_name: [] for model in COLUMNS}
     users: set[int] = set()
     leavers: set[int] = set()

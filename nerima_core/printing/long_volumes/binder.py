@@ -1,4 +1,4 @@
-"""Joins tagged PDFs of our own in a file, as `printing.tagged_pdf_merge` does in memory."""
+"""Merges the application's tagged PDFs directly into a file, as `printing.tagged_pdf_merge` does in memory."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -17,14 +17,17 @@ from nerima_core.printing.xmp_metadata import Claims
 
 @dataclass
 class Section:
-    """The object numbers of consecutive pages, and of their topmost tags."""
+    """The PDF object numbers of a run of consecutive pages and of their top-level tags."""
 
     pages: list[int] = field(default_factory=list)
     tags: list[int] = field(default_factory=list)
 
 
 class Binder:
-    """The contents stand before the sheets, but are added after them, when the page numbers are known."""
+    """Writes a volume of tagged PDFs to a file, one PDF at a time.
+
+    The table of contents comes first in the volume, but is added last, when the page numbers are known.
+    """
 
     def __init__(self, file: IO[bytes]) -> None:
         self.contents = Section()
@@ -34,12 +37,12 @@ class Binder:
         self._page_tree = self._file.reserve()
         self._document_tag = self._file.reserve()
         self._output_intents = 0
-        self._owners: list[int] = []  # of each page and each link, the tags that it belongs to
+        self._owners: list[int] = []  # the structure elements of each page and each link
         self._claims = Claims.ARCHIVAL | Claims.ACCESSIBLE
 
     @contextmanager
     def adding(self, content: bytes, section: Section) -> Iterator[Copier]:
-        """Append a PDF to `section`. The block may still edit its pages."""
+        """Append a PDF to `section` when the block exits. The block can edit its pages through the yielded Copier."""
         with pikepdf.open(BytesIO(content)) as source:
             copier = Copier(source, self._file)
             yield copier

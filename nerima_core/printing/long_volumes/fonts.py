@@ -1,6 +1,6 @@
-"""One embedded font for all sheets of a volume. A sheet's own subset is four fifths of its size.
+"""Shares one embedded copy of each font among a volume's sheets. A sheet's own font subset is 80% of its size.
 
-WeasyPrint keeps a font's glyph numbers in its subsets, so the subsets of one font can be united glyph by glyph.
+WeasyPrint keeps a font's glyph numbers in its subsets, so the subsets of one font can be merged glyph by glyph.
 """
 
 from io import BytesIO
@@ -14,14 +14,17 @@ _TABLES_BY_GLYPH = ("glyf", "hmtx", "vmtx")
 
 
 class SharedFonts:
-    """Only TrueType fonts are shared. The fallback for rare characters stays with its sheet."""
+    """Merges the font subsets of many PDFs into one embedded copy per font.
+
+    Only TrueType fonts are shared. The fallback font for rare characters stays with its sheet.
+    """
 
     def __init__(self, target: ObjectFile) -> None:
         self._target = target
         self._unions: dict[tuple[str, bytes], _Union] = {}
 
     def take_from(self, copier: Copier) -> None:
-        """Point the fonts of the copier's pages at the shared ones."""
+        """Merge the TrueType subsets of the copier's pages into the shared fonts, and point the pages at those."""
         fonts = {font.objgen: font for page in copier.source.pages for _, font in page.Resources.Font.items()}
         for font in fonts.values():
             if "/DescendantFonts" in font and "/FontFile2" in font.DescendantFonts[0].FontDescriptor:
@@ -36,7 +39,7 @@ class SharedFonts:
     def _take(self, font: pikepdf.Object, copier: Copier) -> None:
         program = BytesIO(font.FontDescriptor.FontFile2.read_bytes())
         subset = TTFont(program, recalcBBoxes=False, recalcTimestamp=False)
-        # The names hold the version. A sheet may have been printed before the font was updated and renumbered.
+        # The name table has the font's version. A sheet may predate a font update that renumbered the glyphs.
         identity = (str(font.BaseFont), subset.getTableData("name"))
         if identity in self._unions:
             self._unions[identity].add(subset, _used_glyphs(font))
@@ -80,7 +83,9 @@ def _copy_glyphs(numbers: set[int], source: TTFont, target: TTFont) -> None:
 
 
 def _used_glyphs(font: pikepdf.Object) -> set[int]:
-    """The widths are listed in pairs: a first glyph, and the widths from there on."""
+    """Return the glyph numbers in a font's /W array, which lists pairs of a first glyph and the widths
+    from there on.
+    """
     runs = list(font.W.as_list())
     pairs = zip(runs[::2], runs[1::2], strict=True)
     return {int(first) + step for first, widths in pairs for step in range(len(widths))}

@@ -1,4 +1,4 @@
-"""A PDF file that is written object by object (ISO 32000-1, 7.5)."""
+"""Writes a PDF file object by object (ISO 32000-1, 7.5)."""
 
 import struct
 import zlib
@@ -9,12 +9,15 @@ from typing import IO
 import pikepdf
 
 _OBJECTS_PER_STREAM = 500
-_ENTRY = struct.Struct(">BQH")  # of the cross-reference stream
+_ENTRY = struct.Struct(">BQH")  # one entry of the cross-reference stream
 _FREE, _AT_OFFSET, _IN_STREAM = range(3)
 
 
 class ObjectFile:
-    """An object gets its number first, so that others can refer to it before it is written."""
+    """A PDF file that is written incrementally, object by object.
+
+    An object's number is reserved first, so that others can refer to it before it is written.
+    """
 
     def __init__(self, file: IO[bytes]) -> None:
         self._file = file
@@ -70,7 +73,10 @@ class ObjectFile:
 
 
 class Copier:
-    """Copies objects of `source` into the file, with all that they refer to. Nothing is read before `write`."""
+    """Copies PDF objects from `source` to an ObjectFile, with everything that they refer to.
+
+    The objects are not read until `write` is called.
+    """
 
     def __init__(self, source: pikepdf.Pdf, target: ObjectFile) -> None:
         self.source = source
@@ -79,13 +85,15 @@ class Copier:
         self._waiting: list[pikepdf.Object] = []
 
     def reference(self, number: int) -> pikepdf.Object:
-        """Return an object of `source` that stands for the file's object `number`."""
+        """Return a placeholder object in `source` that is written as a reference to object `number` of
+        the output file.
+        """
         placeholder = self.source.make_indirect(pikepdf.Dictionary())
         self._numbers[placeholder.objgen] = number
         return placeholder
 
     def include(self, value: pikepdf.Object, reserved: int | None = None) -> int:
-        """Return the number that `value` will have in the file."""
+        """Queue `value` for copying, and return the object number that it will have in the output file."""
         if not value.is_indirect:
             value = self.source.make_indirect(value)
         if value.objgen not in self._numbers:

@@ -1,4 +1,4 @@
-"""A volume of sheets that are printed already, with contents, page numbers and bookmarks."""
+"""Binds sheets that are already PDF files into a volume with a table of contents, page numbers and bookmarks."""
 
 from collections.abc import Iterator, Sequence
 from itertools import batched
@@ -14,13 +14,13 @@ from nerima_core.printing.stamps import stamp
 from nerima_core.printing.tagged_pdf_merge import Gatherer
 
 SHEETS_AT_ONCE = 50
-LINES_AT_ONCE = 200  # of the contents
+LINES_AT_ONCE = 200  # lines of the table of contents
 
 PrintedSheet = tuple[batch.VolumeEntry, Path]
 
 
 def write(file: IO[bytes], sheets: Sequence[PrintedSheet], heading: batch.Heading) -> None:
-    """Write the volume of at least one sheet into an empty file. Equal sheets give equal bytes."""
+    """Write a PDF volume of `sheets` (at least one) to an empty file. The same sheets give the same bytes."""
     binder = Binder(file)
     lines: list[batch.Listed] = []
     for chunk in batched(sheets, SHEETS_AT_ONCE):
@@ -41,13 +41,16 @@ def _add_sheets(binder: Binder, sheets: Sequence[PrintedSheet], title: str) -> l
         content = gatherer.write(title)
     with binder.adding(content, binder.sheets) as copier:
         pages = list(copier.source.pages)
-        # A sheet of several pages has its own numbers in the middle.
+        # Stamp on the right, because a sheet of several pages has its own page numbers in the middle.
         stamp(pages, [{"right": str(first_page + index)} for index in range(len(pages))])
     return lines
 
 
 def _contents(heading: batch.Heading, lines: Sequence[batch.Listed]) -> Iterator[bytes]:
-    """The last page of each part is begun again in the next one, so that no page stays half empty."""
+    """Yield the table of contents as a series of small PDFs.
+
+    The last page of each PDF is moved to the next one, so that no page in between is left half empty.
+    """
     start = 0
     first_page = 1
     while start < len(lines):

@@ -1,1 +1,1 @@
-"""文章の書式: the few conventions in which a clerk writes a paper, read for the sheet, the PDF and Word alike."""
+"""The plain-text conventions in which staff write a document, parsed once for the screen, PDF and Word."""

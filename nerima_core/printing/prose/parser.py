@@ -1,14 +1,14 @@
-"""文章の読取り: from what a clerk types to the blocks of a paper. What is typed is what prints.
+"""Parses the plain text that staff enter into the blocks of a document, without changing any text.
 
-One line is one block:
-- 「【区が講じる保護措置】」, 「＜現行の業務＞」 alone on a line: a heading within the section;
+Each line is one block:
+- 「【区が講じる保護措置】」 or 「＜現行の業務＞」 alone on a line: a subheading within the section;
 - 「1 概要」, 「２　対象」: a numbered heading;
-- 「(1)…」, 「（１）…」, 「①…」, 「1．…」, 「ア …」, 「・…」, 「※…」: an item of a list,
-  whose later lines hang behind the mark;
-- 「［図：システム構成図］」: the picture of this name among what is attached;
-- 「類型｜事例」: a row of a table; a row whose first cell is empty goes on in the row above;
+- 「(1)…」, 「（１）…」, 「①…」, 「1．…」, 「ア …」, 「・…」, 「※…」: a list item with a hanging indent;
+- 「［図：システム構成図］」: the attached image with that name;
+- 「類型｜事例」: a table row; a row whose first cell is empty continues the row above;
 - an empty line: a gap; anything else: a paragraph.
-A block holds places in the text, not copies, so that marks of changes (printing.marks) fall where they belong.
+
+A block stores offsets into the text, so that change marks (`printing.text_diff`) can be applied at the right places.
 """
 
 import re
@@ -22,7 +22,7 @@ from nerima_core.printing.prose.paste_cleanup import BAR
 
 
 class BlockKind(Enum):
-    """What a block is."""
+    """The kind of a parsed block of text, such as a heading, a list item or a table."""
 
     HEADING = "heading"
     GROUP = "group"
@@ -35,7 +35,7 @@ class BlockKind(Enum):
 
 
 class Span(NamedTuple):
-    """A place in the text."""
+    """The start and end offsets of a part of a text."""
 
     start: int
     end: int
@@ -43,7 +43,10 @@ class Span(NamedTuple):
 
 @dataclass(frozen=True)
 class Block:
-    """段落: its place; of an item the length of its mark, of a table the lines of each cell of each row."""
+    """One parsed block of a text, with its kind and offsets.
+
+    `marker` is the length of a list item's bullet or number. `rows` has a table's line spans, by row and cell.
+    """
 
     kind: BlockKind
     span: Span
@@ -58,11 +61,11 @@ _MARKER = re.compile(
 _GROUP = re.compile(r"(?:【[^【】]{1,60}】|＜[^＜＞]{1,60}＞|〔[^〔〕]{1,60}〕|〈[^〈〉]{1,60}〉)")
 _FIGURE = re.compile(r"[［\[]図[：:][ 　]*([^［］\[\]]{1,200}?)[ 　]*[］\]]")
 _HEADING = re.compile(r"(?:第?[0-9０-９]{1,2}|[ⅠⅡⅢⅣⅤⅥⅦⅧⅨⅩ])[ 　]+[^。]{1,40}")
-_SENTENCE = 30  # characters from which a text with a full stop is indented as a paragraph
+_SENTENCE = 30  # a line that ends in a full stop and is longer than this is indented as a paragraph
 
 
 def read(text: str) -> list[Block]:
-    """The blocks of a cleaned text, in order. Their spans hold every character but line ends and the bars of tables."""
+    """Parse a cleaned text into blocks. Their spans cover every character except line ends and table separators."""
     blocks: list[Block] = []
     for line in _lines(text):
         block = _block(text, line)
@@ -74,23 +77,23 @@ def read(text: str) -> list[Block]:
 
 
 def words(text: str, span: Span) -> str:
-    """The text at a place."""
+    """Return the part of `text` that `span` covers."""
     return text[span.start : span.end]
 
 
 def figure_name(line: str) -> str:
-    """The name in 「［図：…］」; empty for any other line."""
+    """Return the image name from a figure line 「［図：…］」, or "" for any other line."""
     found = _FIGURE.fullmatch(line)
     return found[1] if found else ""
 
 
 def figure_names(text: str) -> list[str]:
-    """The pictures that a text names, in their order."""
+    """Return the distinct image names in the text's figure lines, in order."""
     return list(dict.fromkeys(filter(None, map(figure_name, text.split("\n")))))
 
 
 def width(marker: str) -> int:
-    """How far an item hangs: the width of its mark in whole characters, at most 4."""
+    """Return a list item's hanging indent: the width of its marker in full-width characters, from 1 to 4."""
     halves = sum(2 if unicodedata.east_asian_width(char) in "WFA" else 1 for char in marker)
     return min(4, max(1, (halves + 1) // 2))
 
@@ -128,7 +131,11 @@ def _cells(line: str, start: int) -> list[list[Span]]:
 
 
 def _joined(table: Block, more: Block) -> Block:
-    """One more row; without a first cell it is the next line of the cells above."""
+    """Return `table` with the row of `more` appended.
+
+    A row with an empty first cell instead adds a line to the cells above, unless those are the first row or differ in
+    number.
+    """
     (row,) = more.rows
     rows = [list(one) for one in table.rows]
     above = rows[-1]

@@ -1,6 +1,6 @@
-"""貼付けの整え: what Word, Excel and mail leave in a pasted text, put into the conventions of printing.prose.reading.
+"""Normalizes text pasted from Word, Excel or email to the conventions of `printing.prose.parser`.
 
-No word and no character that can be seen is changed; only blanks, bullets and characters that print nothing are.
+Only whitespace, bullets, table separators and invisible characters are changed.
 """
 
 import re
@@ -29,10 +29,10 @@ _EMPTY_LINES = re.compile("\n{3,}")
 
 
 def clean(text: str) -> str:
-    """`text` with line ends, bullets, blanks and tabs in order; cleaning again changes nothing.
+    """Return `text` with line ends, bullets, spaces and tabs normalized. The function is idempotent.
 
-    A tab behind a number or bullet becomes a blank, any other one the bar between two cells of a table. Blanks at both
-    ends of a line go: the sheet indents by itself. Several empty lines become one.
+    A tab after a number or bullet becomes a space, and any other tab a table cell separator. Lines are stripped,
+    because the sheet indents them itself. Consecutive empty lines become one.
     """
     text = _INVISIBLE.sub("", _LINE_ENDS.sub("\n", text))
     text = _BULLET.sub("・", _LEADING.sub("", text))

@@ -1,4 +1,4 @@
-"""記入もれ: words of a draft that stand for what nobody but its writer knows."""
+"""Detects "please fill in" prompts (記入してください) that the writer has left in a draft."""
 
 import re
 import unicodedata
@@ -9,15 +9,17 @@ REQUEST = re.compile(r"(?<=[をにでへも、])ご?記入(?:して)?(?:くだ�
 
 
 def is_unfilled(text: str) -> bool:
-    """Whether such words are left, in whatever width and with whatever marks between them."""
+    """Return whether `text` still has a "please fill in" prompt, ignoring character width and punctuation."""
     return bool(_TO_FILL.search(alphanumerics(text)))
 
 
 def has_blank(text: str) -> bool:
-    """`is_unfilled`, for a text that may ask its reader: 「年度を記入してください。」 is no blank."""
+    """Return whether `text` has an unfilled prompt, not counting instructions to the reader
+    (「年度を記入してください。」).
+    """
     return is_unfilled(REQUEST.sub("", text))
 
 
 def alphanumerics(text: str) -> str:
-    """The letters and figures alone: no mark and no unseen character says anything."""
+    """Return only the letters and digits of `text`, after NFKC normalization."""
     return "".join(one for one in unicodedata.normalize("NFKC", text) if unicodedata.category(one)[0] in "LN")

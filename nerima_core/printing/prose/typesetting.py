@@ -1,4 +1,4 @@
-"""文章の組版: the blocks of a text with their changes marked, ready for a template or for Word."""
+"""Combines the parsed blocks of a text with its change marks, ready for a template or for Word."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -12,8 +12,11 @@ from nerima_core.printing.text_diff import Run
 
 @dataclass(frozen=True)
 class TypesetBlock:
-    """段落: kind, how far it hangs (items), its runs; of a table rows of cells of lines of runs; of a figure its name,
-    and where its picture is found, once somebody who knows has said so."""
+    """A block of text with its changes marked, ready for rendering.
+
+    `hang` is a list item's hanging indent. `rows` has a table's runs by row, cell and line. `figure` is an image's
+    name, and `src` its URL, which the caller fills in.
+    """
 
     kind: str
     runs: list[Run] = field(default_factory=list)
@@ -24,12 +27,12 @@ class TypesetBlock:
 
     @property
     def html(self) -> SafeString:
-        """The runs as markup."""
+        """The block's text as HTML, with changes marked."""
         return text_diff.html(self.runs)
 
     @property
     def cells(self) -> list[list[list[SafeString]]]:
-        """The rows of a table as markup; every row has as many cells as the longest."""
+        """The table's lines as HTML, by row and cell. Short rows are padded with empty cells."""
         columns = max(map(len, self.rows), default=0)
         return [
             [[text_diff.html(line) for line in cell] for cell in [*row, *([[]] * (columns - len(row)))]]
@@ -38,19 +41,19 @@ class TypesetBlock:
 
 
 def pieces(text: str, baseline: str | None = None) -> list[TypesetBlock]:
-    """The cleaned `text` as pieces; with `baseline` what differs from it is marked."""
+    """Parse the cleaned `text` into blocks for rendering, marking what differs from `baseline` if one is given."""
     runs = text_diff.runs(text, baseline)
     return [_piece(text, block, runs) for block in read(text)]
 
 
 def is_changed(piece: TypesetBlock) -> bool:
-    """Whether anything in it is marked."""
+    """Return whether any text in the block is marked as changed."""
     runs = [*piece.runs, *(run for row in piece.rows for cell in row for line in cell for run in line)]
     return any(run.changed for run in runs)
 
 
 def _cut(runs: Sequence[Run], span: Span) -> list[Run]:
-    """The runs between the two ends."""
+    """Return the parts of the diff segments that lie within `span`."""
     found = []
     start = 0
     for run in runs:

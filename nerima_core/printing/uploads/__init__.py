@@ -1,4 +1,4 @@
-"""Turns an uploaded PDF into pages that look as they do in a PDF reader, and that can stand in a packet.
+"""Flattens an uploaded PDF to pages that look as they do in a PDF viewer and can be merged into a meeting packet.
 
 Start at `pages.py`. These modules load pikepdf, so import them inside a function.
 """

@@ -1,4 +1,6 @@
-"""Draws boxes, stamps, corrections and form fields into their page, where nobody can lift them off."""
+"""Flattens PDF annotations (boxes, stamps, corrections and form fields) into the page, so that they
+cannot be removed.
+"""
 
 import re
 import subprocess
@@ -12,21 +14,21 @@ from nerima_core.printing.uploads import page_boxes
 from nerima_core.printing.uploads.layers import Layers, members
 
 _SECONDS = 30
-_DEEPEST_FIELD = 10  # a broken file may join its fields in a circle
+_DEEPEST_FIELD = 10  # the form fields of a broken file may form a cycle
 _JAPANESE_FONT = "/WardJapanese"
 _LINK_KEYS = ("/Type", "/Subtype", "/Rect", "/Border", "/BS", "/C", "/F")
 _HARMLESS_ACTIONS = ("/URI", "/GoTo")
 
 
 def is_shown(annotation: Object, layers: Layers) -> bool:
-    """Say whether a reader draws the annotation on the page."""
+    """Return whether a PDF viewer draws the annotation on the page."""
     if int(annotation.get("/F", 0)) & (AnnotationFlag.hidden | AnnotationFlag.no_view):
         return False
     return annotation.get("/Subtype") != "/Popup" and "/Rect" in annotation and not layers.hides(annotation.get("/OC"))
 
 
 def draw_annotations(pdf: pikepdf.Pdf, page: pikepdf.Page, layers: Layers) -> None:
-    """Afterwards the page has no annotation but plain links."""
+    """Flatten the page's visible annotations into its content, and remove all annotations except plain links."""
     shown = [annotation for annotation in members(page.obj.get("/Annots")) if is_shown(annotation, layers)]
     forms: list[tuple[Object, Matrix]] = []
     for is_left_to_reader, group in groupby(shown, lambda annotation: _is_left_to_reader(pdf, annotation)):
@@ -59,7 +61,10 @@ def _bare_link(pdf: pikepdf.Pdf, link: Object) -> Dictionary:
 
 
 def _destination(pdf: pikepdf.Pdf, target: Object | None) -> Object | None:
-    """Look a name up, because the file's table of names stays behind."""
+    """Return a link target as an explicit destination array, or None.
+
+    Named destinations are resolved here, because the file's name table is not copied.
+    """
     tree = pdf.Root.get("/Names", Dictionary()).get("/Dests")
     if isinstance(target, Name):
         target = pdf.Root.get("/Dests", Dictionary()).get(target)
@@ -80,9 +85,12 @@ def with_inherited(annotation: Object) -> Dictionary:
 
 
 def _is_left_to_reader(pdf: pikepdf.Pdf, annotation: Object) -> bool:
-    """Some programs store only a box's colour or a field's value, and each reader works out how that looks."""
+    """Return whether the annotation has no usable stored appearance, so that the PDF viewer must generate one.
+
+    Some programs store only a box's colour or a field's value.
+    """
     if annotation.get("/Subtype") == "/Link" and "/AP" not in annotation:
-        return not _is_plain_link(annotation)  # a link that is dropped leaves its border
+        return not _is_plain_link(annotation)  # a removed link's border must still be drawn
     normal = annotation.get("/AP", Dictionary()).get("/N")
     if normal is None:
         return True
@@ -94,7 +102,9 @@ def _is_left_to_reader(pdf: pikepdf.Pdf, annotation: Object) -> bool:
 
 
 def _appearance(pdf: pikepdf.Pdf, page: pikepdf.Page, annotation: Object) -> tuple[Object, Matrix] | None:
-    """Place the stored appearance as ISO 32000 section 12.5.5 says."""
+    """Return the annotation's stored appearance and the matrix that places it (ISO 32000, 12.5.5), or None if it has
+    none.
+    """
     form = annotation.get("/AP", Dictionary()).get("/N")
     if isinstance(form, Dictionary):
         form = form.get(annotation.get("/AS", Name.Off))  # type: ignore[call-overload]
@@ -116,7 +126,10 @@ def _appearance(pdf: pikepdf.Pdf, page: pikepdf.Page, annotation: Object) -> tup
 
 
 def _fallback_resources(pdf: pikepdf.Pdf, page: pikepdf.Page) -> Dictionary:
-    """Readers look for an appearance's fonts in the page and among the defaults of the form fields."""
+    """Return resources for an appearance that has none: the page's, plus the default fonts of the form fields.
+
+    PDF viewers look for fonts in the same places.
+    """
     resources = Dictionary(dict(page.obj.get("/Resources", Dictionary()).items()))
     defaults = pdf.Root.get("/AcroForm", Dictionary()).get("/DR", Dictionary())
     fonts = dict(resources.get("/Font", Dictionary()).items())
@@ -157,10 +170,10 @@ def _for_poppler(annotation: Object, form: Dictionary) -> Dictionary:
     copy = with_inherited(annotation)
     for key in {"/Parent", "/Kids", "/P", "/Popup", "/IRT", "/OC", "/AP", "/A", "/AA"} & set(copy.keys()):
         del copy[key]
-    copy.F = int(AnnotationFlag.print)  # pdftocairo prints, and would leave out what is only for the screen
+    copy.F = int(AnnotationFlag.print)  # pdftocairo renders for print, and would omit screen-only annotations
     text = str(copy.get("/V", copy.get("/Contents", "")))
     if not text.isascii():
-        # Fields mostly name a Latin font. Other readers then take a Japanese one, but poppler draws nothing.
+        # Fields usually name a Latin font. Other viewers fall back to a Japanese one, but poppler draws nothing.
         style = str(copy.get("/DA", form.DA))
         style, has_font = re.subn(r"/[^\s/]+(?=\s+[\d.]+\s+Tf)", _JAPANESE_FONT, style)
         if not has_font:

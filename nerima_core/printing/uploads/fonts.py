@@ -10,13 +10,13 @@ from pdfminer.pdftypes import PDFStream
 from pdfminer.psexceptions import PSException
 from pdfminer.psparser import LIT
 
-# Its log quotes words of the page.
+# Silence pdfminer, because its log quotes text from the page.
 logging.getLogger("pdfminer").setLevel(logging.CRITICAL)
 _UNREAD = frozenset({"/Resources", "/CharProcs", "/Filter", "/DecodeParms"})
 
 
 def read_font(spec: pikepdf.Object) -> PDFFont:
-    """Raises ValueError for a font that cannot be read."""
+    """Convert a PDF font dictionary to a pdfminer font. Raises ValueError if the font cannot be read."""
     try:
         return PDFResourceManager(caching=False).get_font(None, _entries(spec))
     except PSException as error:
@@ -24,7 +24,7 @@ def read_font(spec: pikepdf.Object) -> PDFFont:
 
 
 def codes_of(font: PDFFont, string: bytes) -> list[int]:
-    """With an unknown CMap, each two bytes are taken for one glyph."""
+    """Return the character codes of a PDF string in `font`. With an unknown CMap, return -1 for every two bytes."""
     return list(font.decode(string)) or [-1] * (len(string) // 2)
 
 
@@ -33,7 +33,7 @@ def _entries(dictionary: pikepdf.Object) -> dict[str, object]:
 
 
 def _converted(item: object) -> object:
-    """Return a pikepdf object as pdfminer's."""
+    """Convert a pikepdf object to its pdfminer equivalent, recursively."""
     if isinstance(item, pikepdf.Stream):
         return PDFStream(_entries(item.stream_dict), item.read_bytes())
     if isinstance(item, pikepdf.Dictionary):

@@ -1,4 +1,4 @@
-"""Removes what lies on a PDF's switched-off layers, because a page that is copied loses its layers' settings."""
+"""Removes the content of a PDF's hidden layers, because a copied page loses its layer settings."""
 
 from collections.abc import Iterable, Iterator
 from itertools import chain
@@ -14,19 +14,21 @@ _PATH = frozenset({"m", "l", "c", "v", "y", "h", "re", "W", "W*"})
 _PATH_ENDS = frozenset({"f", "F", "f*", "B", "B*", "b", "b*", "S", "s", "n"})
 _PAINTS = (_PATH_ENDS - {"n"}) | {"Do", "sh", "INLINE IMAGE"}
 _MARKERS = frozenset({"BMC", "BDC", "EMC", "MP", "DP"})
-# Pages often share one list of resources, so a page would carry the content of other pages and of hidden layers.
+# Pages often share one resource dictionary, which would bring along the content of other pages and hidden layers.
 _CONTENT_RESOURCES = ("/XObject", "/Pattern", "/Properties")
 _READERS_USAGES = frozenset({"/Zoom", "/User", "/Language"})
 
 
 def members(value: Object | None) -> list[Object]:
-    """Return the objects of an entry that may be missing, a single object or an array."""
+    """Return a PDF entry as a list of objects, whether it is missing, a single object or an array."""
     values = list(value) if isinstance(value, Array) else [value]
     return [item for item in values if isinstance(item, Object)]
 
 
 class Layers:
-    """Knows which layers a reader shows when it opens the file, by the file's default configuration."""
+    """Determines which layers (optional content) of a PDF are hidden on opening, by the file's default
+    configuration.
+    """
 
     has_met_doubt = False
 
@@ -49,7 +51,7 @@ class Layers:
         return layer.objgen in self._off
 
     def hides(self, condition: Object | None) -> bool:
-        """Say whether content is hidden whose /OC is `condition`: a layer, or a rule over several."""
+        """Return whether content is hidden whose /OC entry is `condition`: a layer, or a rule over several layers."""
         if isinstance(condition, Array):
             return self._is_false(condition)
         if not isinstance(condition, Dictionary):
@@ -73,9 +75,9 @@ class Layers:
 
 
 class BrowserLayers(Layers):
-    """Reads layers as Chrome and Edge do, for which a layer's own usage and intent come before the configuration.
+    """Determines a PDF's hidden layers as Chrome and Edge do: a layer's usage and intent override the configuration.
 
-    `has_met_doubt` says that it was asked about a layer that other readers may show otherwise.
+    `has_met_doubt` becomes True once a layer is checked that other viewers may show differently.
     """
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:
@@ -93,7 +95,7 @@ class BrowserLayers(Layers):
         state = _view_state(layer)
         is_off = layer.objgen in self._off_in_browser if state is None else state == "/OFF"
         is_off = is_off and _is_for_viewing(layer)
-        # Acrobat's watermarks have a usage too, but every reader shows them.
+        # Acrobat's watermarks also have a usage entry, but every viewer shows them.
         is_overruled = is_off != super()._is_off(layer) or (is_off and not _is_for_viewing(self._defaults))
         depends_on_reader = not _READERS_USAGES.isdisjoint(layer.get("/Usage", Dictionary()).keys())
         self.has_met_doubt |= is_overruled or depends_on_reader or state == "/OFF"
@@ -109,7 +111,7 @@ def _is_for_viewing(item: Object) -> bool:
 
 
 class LayerFilter:
-    """Rewrites the pages of one PDF in place, so that each holds only the content that it draws."""
+    """Rewrites the pages of a PDF in place, removing hidden-layer content and the XObjects and patterns left unused."""
 
     def __init__(self, pdf: pikepdf.Pdf, layers: Layers) -> None:
         self._pdf = pdf
@@ -118,7 +120,7 @@ class LayerFilter:
         self._fonts: set[tuple[int, int]] = set()
 
     def apply(self, page: pikepdf.Page) -> bool:
-        """Filter the page, and say whether it had anything on a hidden layer."""
+        """Remove the page's hidden-layer content, and return whether there was any."""
         content, resources, had_hidden = self._filter(page, page.obj.get("/Resources", Dictionary()))
         page.obj.Contents = self._pdf.make_stream(content)
         page.obj.Resources = resources
@@ -153,7 +155,9 @@ class LayerFilter:
         return pikepdf.unparse_content_stream(kept), used, had_hidden
 
     def _filter_masks_and_fonts(self, resources: Object) -> None:
-        """A soft mask or a Type 3 font may point back to the shared list of resources."""
+        """Filter the resources of soft masks and Type 3 fonts, which may point back to the shared
+        resource dictionary.
+        """
         for _, state in resources.get("/ExtGState", Dictionary()).items():
             if isinstance(state, Dictionary) and isinstance(state.get("/SMask"), Dictionary):
                 self._filter_resource(state.SMask.G, resources)
@@ -219,7 +223,9 @@ def _used_resources(instructions: Iterable[Instruction], resources: Object) -> D
 
 
 def _state_changes(hidden: Iterable[Instruction]) -> Iterator[Instruction]:
-    """Hidden content paints nothing, but its colours, clips and gaps still hold for what follows."""
+    """Yield the hidden instructions that still affect later content (colours, clipping, text position) without
+    painting.
+    """
     path: list[Instruction] = []
     for instruction in hidden:
         operator = str(instruction.operator)

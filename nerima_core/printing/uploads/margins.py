@@ -1,4 +1,7 @@
-"""Shrinks a page that has anything where the packet prints its 資料番号 and page numbers (printing.stamping)."""
+"""Shrinks pages that have content where the packet stamps the paper's number (資料番号) and page numbers.
+
+`printing.stamps` draws the stamps.
+"""
 
 import subprocess
 from collections.abc import Iterator
@@ -10,20 +13,23 @@ from PIL import Image
 from nerima_core.printing.uploads import page_boxes
 from nerima_core.printing.uploads.layers import members
 
-# In points, on the page as it is read.
+# In points, on the page as it is displayed.
 _TOP = 46
 _BOTTOM = 32
 _LABEL_WIDTH = 150
 
-_LONGER_SIDE = 840  # pixels: about one a point on A4
-_PAPER = 245  # of 255: what is darker is ink
+_LONGER_SIDE = 840  # pixels; about one per point on A4
+_PAPER = 245  # grey level out of 255; anything darker counts as ink
 _SMALLEST_SCALE = 0.25
 _PAGES_AT_ONCE = 50
 _SECONDS = 120
 
 
 def make_room(pdf: pikepdf.Pdf, content: bytes) -> None:
-    """Change `pdf`, which was opened from `content`, in place."""
+    """Shrink, in place, each page of `pdf` that has content under the packet's stamps.
+
+    `content` is the bytes of `pdf`.
+    """
     for page, picture in zip(pdf.pages, _pictures(content, len(pdf.pages)), strict=True):
         area = page_boxes.visible_area(page)
         height = area.width if page.rotation % 180 else area.height
@@ -40,9 +46,9 @@ def _pictures(content: bytes, count: int) -> Iterator[Image.Image]:
 
 
 def grey_pictures(output: bytes) -> Iterator[Image.Image]:
-    """Split what `pdftoppm -gray` has written to its standard output."""
+    """Yield one greyscale image per page from the standard output of `pdftoppm -gray`."""
     stream = BytesIO(output)
-    while stream.readline():  # P5, then the size, the depth and the dots
+    while stream.readline():  # a PGM image: "P5", the size, the depth, then the pixels
         width, height = map(int, stream.readline().split())
         stream.readline()
         yield Image.frombytes("L", (width, height), stream.read(width * height))

@@ -1,17 +1,19 @@
-"""The visible area of a page, and its content as one object that can be moved or drawn over."""
+"""Helpers for a PDF page's visible area, and for wrapping its content in one object that can be moved or drawn over."""
 
 import pikepdf
 from pikepdf import Dictionary, Matrix, Name, Object, Rectangle
 
 
 def rectangle(corners: Object) -> Rectangle:
-    """A PDF may give any two opposite corners."""
+    """Return a PDF rectangle array as a normalized Rectangle. A PDF may give any two opposite corners."""
     x0, y0, x1, y1 = (float(side) for side in corners.as_list())
     return Rectangle(min(x0, x1), min(y0, y1), max(x0, x1), max(y0, y1))
 
 
 def visible_area(page: pikepdf.Page) -> Rectangle:
-    """Return the part of the sheet that a reader shows."""
+    """Return the page area that a viewer shows: the crop box within the media box, or the media box if
+    that is empty.
+    """
     sheet = rectangle(page.mediabox)
     area = sheet & rectangle(page.cropbox)
     if area.width <= 0 or area.height <= 0:
@@ -20,7 +22,10 @@ def visible_area(page: pikepdf.Page) -> Rectangle:
 
 
 def content_as_form(pdf: pikepdf.Pdf, page: pikepdf.Page) -> Object:
-    """Inside a form, the page's patterns move with it, and its graphics state cannot affect what is drawn next."""
+    """Return the page's content as a form XObject.
+
+    In a form, the page's patterns move with it, and its graphics state cannot affect what is drawn next.
+    """
     return pdf.make_stream(
         pikepdf.unparse_content_stream(pikepdf.parse_content_stream(page)),
         Type=Name.XObject,
@@ -31,7 +36,7 @@ def content_as_form(pdf: pikepdf.Pdf, page: pikepdf.Page) -> Object:
 
 
 def replace_content(pdf: pikepdf.Pdf, page: pikepdf.Page, forms: list[tuple[Object, Matrix]]) -> None:
-    """Make the page draw `forms`, in their order, and nothing else."""
+    """Replace the page's content with the given form XObjects, each drawn in order with its matrix."""
     named = Dictionary()
     content = []
     for number, (form, matrix) in enumerate(forms):

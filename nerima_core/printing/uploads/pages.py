@@ -1,4 +1,4 @@
-"""The pages of an uploaded PDF as a reader shows them, without anything else that the file holds."""
+"""Reduces an uploaded PDF to its pages as a viewer shows them, dropping everything else in the file."""
 
 import subprocess
 from hashlib import sha256
@@ -28,7 +28,10 @@ _UNREADABLE = (
 
 
 class ShownPages(NamedTuple):
-    """Holds the new PDF, and the numbers of the pages from which a hidden layer was removed."""
+    """A flattened PDF, with the numbers of the pages from which hidden-layer content was removed.
+
+    `has_doubtful_layer` means that PDF viewers may disagree on whether some layer is visible.
+    """
 
     content: bytes
     with_hidden_layer: list[int]
@@ -36,7 +39,9 @@ class ShownPages(NamedTuple):
 
 
 def as_shown(content: bytes, reading: type[Layers] = BrowserLayers) -> ShownPages:
-    """Draw annotations into the pages, and drop hidden layers, actions and all that lies outside the pages."""
+    """Flatten a PDF: draw annotations into the pages, and drop hidden layers, actions and all data
+    besides the pages.
+    """
     with_hidden_layer = []
     with pikepdf.open(BytesIO(content)) as source, pikepdf.new() as shown:
         layers = reading(source)
@@ -53,7 +58,10 @@ def as_shown(content: bytes, reading: type[Layers] = BrowserLayers) -> ShownPage
 
 
 def for_packet(name: str, content: bytes, *, is_stamped: bool) -> bytes:
-    """Return the pages as they are shown, with room for the stamps if `is_stamped`. Raises DomainError."""
+    """Return an uploaded PDF flattened for merging into a packet, with room for stamps if `is_stamped`.
+
+    The result is cached. Raises DomainError if the PDF cannot be read.
+    """
 
     def prepare() -> bytes:
         shown = as_shown(content).content
@@ -75,7 +83,7 @@ def for_packet(name: str, content: bytes, *, is_stamped: bool) -> bytes:
 
 
 def to_bytes(pdf: pikepdf.Pdf) -> bytes:
-    """Equal content gives equal bytes."""
+    """Serialize the PDF deterministically, so that the same content gives the same bytes."""
     output = BytesIO()
     pdf.save(output, deterministic_id=True, min_version="1.7")
     return output.getvalue()

@@ -1,4 +1,4 @@
-"""The gap that stands in for dropped text, so that the words after it keep their place."""
+"""Replaces removed PDF text with a gap of the same width, so that the following text keeps its position."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -13,7 +13,7 @@ _EM = 1000  # the unit of the numbers in a TJ
 
 
 class TextState:
-    """Follows the font and the spacing through one content stream."""
+    """Tracks the current font and text spacing through one PDF content stream."""
 
     def __init__(self, resources: Object) -> None:
         self._specs = resources.get("/Font", Dictionary())
@@ -22,7 +22,10 @@ class TextState:
         self._saved: list[dict[str, Sequence[Object]]] = []
 
     def follow(self, instruction: ContentStreamInstruction) -> None:
-        """Call it for each instruction, dropped or not."""
+        """Update the tracked font and spacing from `instruction`.
+
+        Call this for every instruction, even a removed one.
+        """
         operator = str(instruction.operator)
         if operator in ("Tf", "Tc", "Tw"):
             self._settings[operator] = list(instruction.operands)
@@ -35,14 +38,16 @@ class TextState:
             self._settings = self._saved.pop()
 
     def gap_for(self, instruction: ContentStreamInstruction) -> Iterator[ContentStreamInstruction]:
-        """Yield what moves the text position as the instruction does, and holds none of its letters."""
+        """Yield instructions that advance the text position as `instruction` does, but without any of
+        its characters.
+        """
         operator = str(instruction.operator)
         if operator == '"':
             for spacing in ("Tw", "Tc"):
                 yield ContentStreamInstruction(self._settings[spacing], Operator(spacing))
         if operator in ("'", '"'):
             yield ContentStreamInstruction([], Operator("T*"))
-        # A reader moves nothing either for text that has no readable font or no size.
+        # A viewer does not advance either for text without a readable font or a size.
         with suppress(LookupError, ValueError, ZeroDivisionError):
             text = instruction.operands[-1]
             parts = list(text) if isinstance(text, Array) else [text]

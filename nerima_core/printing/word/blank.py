@@ -1,4 +1,4 @@
-"""The empty document: A4, Japanese fonts and language, black headings, page numbers."""
+"""Creates the empty Word document: A4, Japanese fonts and language, black headings and page numbers."""
 
 from functools import cache
 from io import BytesIO
@@ -14,29 +14,29 @@ from docx.shared import Mm, Pt, RGBColor
 from nerima_core.printing.word.blocks import LINE_HEIGHT
 from nerima_core.printing.word.cascade import BODY_SIZE, MM
 
-# Every Windows has them; the file carries no font of its own.
+# These fonts come with Windows, so the file embeds none.
 MINCHO, GOTHIC = "ＭＳ 明朝", "ＭＳ ゴシック"
 LANGUAGE = "ja-JP"
 TEXT_WIDTH = 170 * MM
 _KEPT_STYLES = ("Normal", "Default Paragraph Font", "Normal Table", "No List", "Table Grid")
-# What python-docx's template brings along: its picture, its statistics, and styles for Word 2010 with blue headings.
+# Unwanted parts of python-docx's template, such as its thumbnail, statistics and blue Word 2010 heading styles.
 _DROPPED_PARTS = ("thumbnail", "extended-properties", "customXml", "stylesWithEffects", "numbering")
 
 
 def element(tag: str, *children: Any, **attributes: object) -> Any:
-    """A WordprocessingML element, for what python-docx has no property for."""
+    """Create a WordprocessingML element, for settings that python-docx has no property for."""
     made = OxmlElement(f"w:{tag}", {qn(f"w:{name}"): str(value) for name, value in attributes.items()})
     made.extend(children)
     return made
 
 
 def fonts(name: str) -> Any:
-    """The hint gives ①, ○ and □ the Japanese font, too."""
+    """Return an `rFonts` element that sets the font `name` for all scripts, including symbols such as ①, ○ and □."""
     return element("rFonts", ascii=name, eastAsia=name, hAnsi=name, cs=name, hint="eastAsia")
 
 
 def new_document(continued: str = "") -> Any:
-    """`continued` stands at the top of every page but the first."""
+    """Return an empty A4 Word document with page numbers. `continued` is the header of every page after the first."""
     document = Document(BytesIO(_template()))
     page = document.sections[0]
     _number_pages(page.footer)
@@ -74,7 +74,7 @@ def _template() -> bytes:
             del relationships[key]
     settings = document.settings.element
     for mode in settings.xpath(".//w:compatSetting[@w:name='compatibilityMode']"):
-        mode.set(qn("w:val"), "15")  # else Word opens it in 互換モード
+        mode.set(qn("w:val"), "15")  # otherwise Word opens the file in compatibility mode
     for zoom in settings.xpath("w:zoom"):
         settings.replace(zoom, element("zoom", percent=100))
     _set_defaults(document.styles.element)
@@ -87,7 +87,7 @@ def _set_defaults(styles: Any) -> None:
     size = round(BODY_SIZE * 2)
     language = element("lang", val=LANGUAGE, eastAsia=LANGUAGE)
     font = element("rPr", fonts(MINCHO), element("sz", val=size), element("szCs", val=size), language)
-    # Word would put a gap around every digit, and the columns are measured without.
+    # Turn off Word's automatic spacing around digits and Latin letters, which the column widths do not allow for.
     paragraph = element("pPr", element("autoSpaceDE", val=0), element("autoSpaceDN", val=0))
     styles.find(qn("w:docDefaults"))[:] = [element("rPrDefault", font), element("pPrDefault", paragraph)]
 

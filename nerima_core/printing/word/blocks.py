@@ -1,4 +1,4 @@
-"""What a Word file consists of, as plain values. Lengths are in points."""
+"""Dataclasses for the content of a Word file: paragraphs, runs and tables. Lengths are in points."""
 
 import unicodedata
 from dataclasses import dataclass, field
@@ -20,14 +20,14 @@ class Font:
 
 @dataclass
 class Run:
-    """A line feed in `text` is a line break within the paragraph."""
+    """A piece of text in one font within a Word paragraph. A line feed in `text` is a line break."""
 
     text: str
     font: Font
 
     @property
     def width(self) -> float:
-        """In a font of fixed pitch, as Word's ＭＳ 明朝 is."""
+        """The width of the run's text in points, assuming a fixed-pitch font such as Word's MS Mincho."""
         halves = sum(1 if unicodedata.east_asian_width(one) in ("Na", "H") else 2 for one in self.text)
         return halves * self.font.size / 2 + len(self.text) * self.font.spacing
 
@@ -42,7 +42,10 @@ class Picture:
 
 @dataclass
 class Block:
-    """`left` is the indent; `before` and `after` are the space around it."""
+    """The base class of Word paragraphs and tables.
+
+    `left` is the indent; `before` and `after` are the vertical spacing.
+    """
 
     left: float = 0
     before: float = 0
@@ -53,7 +56,11 @@ class Block:
 
 @dataclass
 class Paragraph(Block):
-    """`level`: of a heading; `height`: of an empty one that is only space; `borders`: side → (width, line style)."""
+    """A Word paragraph.
+
+    `level` is the heading level, or 0 for body text. `height` is the height of an empty spacer paragraph. `borders`
+    maps a side to (width, line style).
+    """
 
     runs: list[Run] = field(default_factory=list)
     font: Font = Font()
@@ -71,7 +78,9 @@ class Paragraph(Block):
 
 @dataclass
 class Cell:
-    """`merge` is "restart" in the first row of a cell that spans rows, and "continue" in the others."""
+    """A Word table cell. `merge` is "restart" in the first row of a cell that spans rows, and "continue"
+    in the others.
+    """
 
     blocks: list[Block]
     span: int = 1
@@ -89,7 +98,9 @@ class WordTableRow:
 
 @dataclass
 class Table(Block):
-    """`frame`: the width of the outer line; `padding`: (above and below, beside) the text of every cell."""
+    """A Word table. `frame` is the outer border's width, and `padding` is each cell's (vertical,
+    horizontal) padding.
+    """
 
     widths: list[float] = field(default_factory=list)
     rows: list[WordTableRow] = field(default_factory=list)
@@ -100,7 +111,7 @@ class Table(Block):
 
 
 def height_of(blocks: list[Block], width: float) -> float:
-    """An estimate: enough to tell what surely fits on a page."""
+    """Estimate the height of the blocks in points, accurately enough to tell what surely fits on a page."""
     height = 0.0
     for block in blocks:
         if isinstance(block, Table):

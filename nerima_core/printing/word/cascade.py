@@ -1,4 +1,4 @@
-"""A fragment as a tree of nodes with their CSS values, as far as Word can follow them. Lengths are in points."""
+"""Parses an HTML fragment into a tree of nodes with the CSS values that Word can reproduce. Lengths are in points."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -32,13 +32,13 @@ _INHERITED_LENGTHS = ("text-indent", "letter-spacing")
 _POINTS = {"pt": 1, "px": 0.75, "mm": MM}
 _LENGTH = re.compile(r"(-?[\d.]+)(em|pt|px|mm|%)")
 _PAPER_MM = re.compile(r"calc\(([\d.]+) \* var\(--mm\)\)")
-# XML cannot hold the controls, and Word's Japanese fonts show a box for a hint on line breaking.
+# XML cannot contain control characters, and Word's Japanese fonts show line-breaking hints as boxes.
 _UNWRITABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\u200b\u2060\ud800-\udfff\ufffe\uffff]")
 
 
 @dataclass
 class Node:
-    """An element with its font size, its CSS values, and its texts and elements in their order."""
+    """An HTML element with its font size, computed CSS values and children (texts and elements, in order)."""
 
     tag: str = ""
     attributes: Mapping[str, str] = field(default_factory=dict)
@@ -50,14 +50,17 @@ class Node:
         return self.style.get(name, "")
 
     def length(self, name: str, whole: float = 0) -> float:
-        """0 for `auto` and for what is not set; a percentage is of `whole`."""
+        """Return the CSS property `name` as a length in points; 0 if it is `auto` or unset.
+
+        Percentages refer to `whole`.
+        """
         return points(self.get(name), self.size, whole)
 
     def border(self, side: str) -> float:
         return self.length(f"border-{side}")
 
     def elements(self, *tags: str) -> list[Node]:
-        """The children with one of `tags`; all without."""
+        """Return the child elements that have one of `tags`, or all child elements if no tag is given."""
         return [one for one in self.children if isinstance(one, Node) and (not tags or one.tag in tags)]
 
     def walk(self) -> Iterator[Node]:
@@ -71,7 +74,7 @@ class Node:
 
 
 def points(value: str, size: float, whole: float = 0) -> float:
-    """The first length in a CSS value."""
+    """Convert the first length in a CSS value to points; 0 if there is none. `size` is 1em and `whole` is 100%."""
     found = _LENGTH.search(value)
     return float(found[1]) * {**_POINTS, "em": size, "%": whole / 100}[found[2]] if found else 0
 
@@ -81,7 +84,7 @@ def writable(text: str) -> str:
 
 
 def styled(fragment: str) -> Node:
-    """The body that holds `fragment`."""
+    """Parse an HTML fragment, apply the sheets' CSS, and return its body node."""
     body = tinyhtml5.parse(f"<!doctype html>{writable(fragment)}", namespace_html_elements=False).find("body")
     for row in body.iterfind(".//tr[@class='long']"):
         _unfold(row)
@@ -89,7 +92,10 @@ def styled(fragment: str) -> Node:
 
 
 def _unfold(row: Element) -> None:
-    """The PDF repeats a long row's label through a table within the cell. Word gets the plain row."""
+    """Replace, in place, the nested table of a long row with a plain label cell and text cell for Word.
+
+    The PDF uses the nested table to repeat the label on each page.
+    """
     parts = [row.find(f".//*[@class='{name}']") for name in ("flow-label", "flow-text")]
     if None in parts:
         return
@@ -107,7 +113,7 @@ def _node(element: Any, parent: Node) -> Node:
     inherited = {name: parent.get(name) for name in (*_INHERITED, *_INHERITED_LENGTHS)}
     style = inherited | {name: value for name, value in own.items() if value != "inherit"}
     size = points(style.get("font-size", ""), parent.size, parent.size) or parent.size
-    # An inherited length keeps the size of the font in which it was set.
+    # Resolve inherited lengths to points, so that they keep the font size of the element that set them.
     style |= {name: f"{points(style[name], size):f}pt" for name in _INHERITED_LENGTHS}
     source = element.etree_element
     node = Node(source.tag, source.attrib, size, style, [writable(source.text or "")])
@@ -121,7 +127,7 @@ def _node(element: Any, parent: Node) -> Node:
 
 @cache
 def _matchers() -> list[Any]:
-    """A browser's defaults, then the sheets' rules, which win whatever their specificity."""
+    """Return the CSS matchers: browser defaults first, then the sheets' rules, which win regardless of specificity."""
     return [_matcher(_DEFAULTS), _matcher("\n".join((static_root() / name).read_text() for name in _STYLESHEETS))]
 
 

@@ -1,4 +1,4 @@
-"""A sheet's fragment as a .docx file. It has no macro and no link."""
+"""Converts a sheet's HTML fragment to a .docx file without macros or links."""
 
 from datetime import UTC, date, datetime, time
 from io import BytesIO
@@ -15,10 +15,11 @@ _LONGEST_PROPERTY = 255
 def as_docx(
     fragment: str, *, author: str, day: date, title: str = "", number: str = "", pictures: Pictures = None
 ) -> bytes:
-    """The file of `fragment` (printing.sheets.render_fragment), with `author`, `day` and `title` as its properties.
+    """Convert HTML from `printing.sheets.render_fragment` to a .docx file with `author`, `day` and `title` as
+    properties.
 
-    `number` heads the continuation pages. Without them, the title is the first heading and the number the first
-    `data-number`.
+    `number` is printed in the header after the first page, and defaults to the first `data-number` attribute. `title`
+    defaults to the first h1.
     """
     body = styled(fragment)
     number = writable(number) or _number_in(body)

@@ -1,4 +1,7 @@
-"""From styled nodes to paragraphs and tables. Word has no nested boxes, so margins and padding become indents."""
+"""Converts styled HTML nodes to Word paragraphs and tables.
+
+Word has no nested boxes, so margins and padding become indents.
+"""
 
 from dataclasses import replace
 from itertools import groupby
@@ -10,13 +13,13 @@ from nerima_core.printing.word.cascade import MM, SIDES, Node, points
 from nerima_core.printing.word.inline import font_of, paragraph_of
 
 _BLOCKS = ("block", "flex", "grid", "table")
-# Word cuts off a row that may not break and is taller than the page, so only much less than a page is held together.
+# Word clips an unbreakable row that is taller than the page, so only content well under a page is kept together.
 _MOST_HELD = 130 * MM
 _TALLEST_PICTURE = 200 * MM
 
 
 class Room(NamedTuple):
-    """The indents within a page or a cell that is `whole` wide."""
+    """The horizontal space available for content: the `whole` width of a page or cell, less the two indents."""
 
     whole: float
     left: float = 0
@@ -31,7 +34,7 @@ class Room(NamedTuple):
 
 
 def blocks_of(body: Node, width: float) -> list[Block]:
-    """The content of a page whose text is `width` wide."""
+    """Convert a styled body node to Word paragraphs and tables for a text area that is `width` points wide."""
     blocks = _content(body, Room(width))
     if blocks:
         blocks[0].starts_page = False
@@ -39,7 +42,7 @@ def blocks_of(body: Node, width: float) -> list[Block]:
 
 
 def _is_block(content: Node | str) -> bool:
-    """An inline box that holds blocks is one too: a paragraph cannot hold others."""
+    """Return whether the content is an image or a block element, or contains one. Word paragraphs cannot be nested."""
     if isinstance(content, str):
         return False
     return content.tag == "img" or content.get("display") in _BLOCKS or any(map(_is_block, content.children))
@@ -61,7 +64,7 @@ def _content(node: Node, room: Room) -> list[Block]:
                 blocks += _block(child, room)
         elif (paragraph := paragraph_of(node, children)).runs:
             if paragraph.level and sum(run.width for run in paragraph.runs) + paragraph.first_line > room.width:
-                _close_up(paragraph)  # a title is spaced out only while it fits on a line
+                _close_up(paragraph)  # a title keeps its letter spacing only if it fits on one line
             blocks.append(replace(paragraph, left=room.left, right=room.right))
     return blocks
 
@@ -91,7 +94,7 @@ def _room_of(node: Node, outer: Room) -> Room:
     room = outer.indented(node.length("margin-left"), node.length("margin-right"))
     room = room.indented(node.length("padding-left"), node.length("padding-right"))
     width = node.length("width", room.width)
-    if not width and (node.get("float") or node.get("display") == "table"):  # a box as wide as its words
+    if not width and (node.get("float") or node.get("display") == "table"):  # a box as wide as its text
         width = Run(node.text.strip(), font_of(node)).width + node.size
     spare = max(room.width - width, 0) if width else 0
     if node.get("margin-left") == "auto" or node.get("float") == "right":
@@ -101,7 +104,10 @@ def _room_of(node: Node, outer: Room) -> Room:
 
 
 def _blank(node: Node) -> list[Block]:
-    """An empty block counts only where it has a height: a blank line, or a place to write in."""
+    """Return a spacer paragraph for an empty element with a `height` or `min-height`, otherwise [].
+
+    Such an element is a blank line or a space for handwriting.
+    """
     if height := node.length("height"):
         return [Paragraph(height=height)]
     if height := node.length("min-height"):
@@ -139,7 +145,7 @@ def _hold_together(blocks: list[Block]) -> None:
 
 
 def _hanging(node: Node, room: Room) -> list[Block]:
-    """A grid of labels and texts as paragraphs that hang behind a tab; nothing for another grid."""
+    """Convert a CSS grid of labels and texts to paragraphs with a hanging indent. Return [] for any other grid."""
     children = node.elements()
     hang = points(node.get("grid-template-columns").split(" ")[0], node.size, room.width)
     if not hang or len(children) % 2:
@@ -194,7 +200,7 @@ def _cell(node: Node, width: float, padding: float) -> list[Block]:
         block.keeps_with_next = False  # within a cell it would tie the whole row to the next
         if not isinstance(block, Paragraph) or node.tag != "th":
             continue
-        if block.font.spacing:  # 均等割り付け is Word's own way to spread a label, and survives an edit of its words
+        if block.font.spacing:  # Word's distributed alignment (均等割り付け) spreads a label even after it is edited.
             block.align = "distribute"
             _close_up(block)
         elif block.align == "start":  # a label that just fills its column would wrap

@@ -1,4 +1,4 @@
-"""The cells of an HTML table on its grid, and the widths of its columns."""
+"""Computes the grid positions of an HTML table's cells and the widths of its columns."""
 
 from itertools import pairwise
 from typing import NamedTuple
@@ -9,7 +9,10 @@ _NARROWEST = 12.0
 
 
 class Slot(NamedTuple):
-    """A cell in one of its rows, from column `start` up to `end`; `merge` as in `blocks.Cell`."""
+    """The position of a table cell in one grid row, from column `start` up to but excluding `end`.
+
+    `merge` is "restart" in the first row of a cell that spans rows, and "continue" in the others.
+    """
 
     cell: Node
     start: int
@@ -43,9 +46,9 @@ def rows_of(table: Node) -> list[GridRow]:
 
 
 def columns_of(table: Node, rows: list[GridRow], width: float) -> tuple[list[int], list[float]]:
-    """The grid lines at which some cell begins or ends, and the widths between them.
+    """Return the grid lines at which any cell begins or ends, and the column widths between them.
 
-    As in a fixed layout: a column is as wide as its `col` or its cell in the first row, and the others share the rest.
+    As in a fixed table layout, a column takes the width of its `col` or first-row cell, and the others share the rest.
     """
     edges = sorted({edge for row in rows for slot in row.slots for edge in (slot.start, slot.end)})
     columns = [col for group in table.elements("colgroup") for col in group.elements("col")]

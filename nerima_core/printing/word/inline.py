@@ -1,4 +1,4 @@
-"""The texts and inline elements of a block as one paragraph."""
+"""Converts the text and inline elements of an HTML block to one Word paragraph."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -9,7 +9,7 @@ from nerima_core.printing.word.cascade import Node
 
 _LEVELS = {"h1": 1, "h2": 2, "h3": 3}
 _BLANKS = re.compile(r"[ \t\r\n]+")
-_SOFT = "\r"  # a blank of the markup: it vanishes at the ends of a line and beside another blank
+_SOFT = "\r"  # stands for collapsible HTML whitespace, which is dropped at line ends and next to other whitespace
 _GAP = "　"
 
 
@@ -25,7 +25,10 @@ def font_of(node: Node) -> Font:
 
 
 def paragraph_of(block: Node, content: Sequence[Node | str]) -> Paragraph:
-    """Without runs where `content` is only the white space of the markup."""
+    """Build a Word paragraph from the inline `content` of `block`.
+
+    It has no runs if the content is only HTML whitespace.
+    """
     line_height = block.get("line-height")
     paragraph = Paragraph(
         font=font_of(block),
@@ -50,7 +53,7 @@ def _runs(content: Node | str, parent: Node, paragraph: Paragraph) -> Iterator[R
     runs = [run for one in content.children for run in _runs(one, content, paragraph)]
     if content.length("margin-left") > 0:
         yield Run(_GAP, font)
-    if content.border("top"):  # the place of a seal, with room to stamp it
+    if content.border("top"):  # the box for a seal, with room to stamp it
         paragraph.before = paragraph.after = content.length("padding-top")
         yield Run(content.text.strip(), replace(font_of(content), is_boxed=True))
     elif width := content.length("width"):  # a label in a column of its own
@@ -63,7 +66,7 @@ def _runs(content: Node | str, parent: Node, paragraph: Paragraph) -> Iterator[R
 
 
 def _tidied(runs: list[Run]) -> list[Run]:
-    """Neighbours of one font joined, and each soft blank either dropped or made a space."""
+    """Merge adjacent runs that have the same font, and collapse HTML whitespace to single spaces or drop it."""
     tidied: list[Run] = []
     is_pending, last = False, "\n"
     for run in runs:

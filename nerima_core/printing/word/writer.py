@@ -1,4 +1,4 @@
-"""Paragraphs and tables into a python-docx document."""
+"""Writes paragraphs and tables into a python-docx document."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -28,7 +28,7 @@ _PIXEL = 0.75
 
 
 class Writer:
-    """Writes into one document; `pictures` are {digest: content}."""
+    """Writes paragraphs and tables into one python-docx document. `pictures` maps digests to image bytes."""
 
     def __init__(self, document: Any, pictures: Mapping[str, bytes]) -> None:
         self.document, self.pictures = document, pictures
@@ -49,14 +49,17 @@ class Writer:
         _format(made.paragraph_format, paragraph)
         for run in paragraph.runs:
             _run(made, run, usual)
-        if not paragraph.runs and paragraph.font.size != usual.size:  # what is typed into an empty cell gets its size
+        if not paragraph.runs and paragraph.font.size != usual.size:  # sets the size of text entered later
             mark = element("rPr", element("sz", val=round(paragraph.font.size * 2)))
             made.paragraph_format.element.get_or_add_pPr().append(mark)
         if paragraph.picture:
             self._picture(made, paragraph.picture)
 
     def _style(self, made: Any, paragraph: Paragraph) -> Font:
-        """The font of the paragraph's style. A heading style takes that of its first use, so added headings match."""
+        """Apply the paragraph's heading style, if any, and return the font of its style.
+
+        A heading style takes the font of its first use, so that headings added later in Word match.
+        """
         if not paragraph.level:
             return Font()
         made.style = style = self.document.styles[f"Heading {paragraph.level}"]
@@ -87,7 +90,7 @@ class Writer:
             self._row(made.add_row(), row, table.widths, is_held=is_held)
 
     def _row(self, made: Any, row: WordTableRow, widths: list[float], *, is_held: bool) -> None:
-        """`is_held`: whether it stays on one page with what follows."""
+        """Fill the Word table row `made` from `row`. `is_held` keeps it on the same page as what follows."""
         places, at = made.cells, 0
         for cell in row.cells:
             place = places[at]
@@ -108,16 +111,16 @@ class Writer:
         for block in _spaced(blocks):
             if isinstance(block, Table):
                 inner = place.add_table(0, len(block.widths))
-                place._tc.remove(place._tc[-1])  # python-docx adds a full line after it
+                place._tc.remove(place._tc[-1])  # remove the empty paragraph that python-docx adds after a table
                 self._table(inner, block)
             elif isinstance(block, Paragraph):
                 self._paragraph(place.add_paragraph(), block)
 
 
 def _spaced(blocks: list[Block]) -> list[Block]:
-    """With neighbouring margins collapsed, and a thin paragraph wherever Word needs one beside a table.
+    """Return the blocks with adjacent margins collapsed, and with thin spacer paragraphs where Word needs them.
 
-    A table has no space of its own, merges with a table that touches it, and cannot end a cell or the document.
+    A Word table has no margins, merges with an adjacent table, and cannot end a cell or the document.
     """
     spaced = blocks[:1]
     for above, block in pairwise(blocks):
@@ -136,7 +139,10 @@ def _spaced(blocks: list[Block]) -> list[Block]:
 
 
 def _format(form: Any, paragraph: Paragraph) -> None:
-    """Only what differs from the style is set, so that a change of the style shows."""
+    """Apply the paragraph's indents, spacing and page-break settings to a python-docx paragraph format.
+
+    Only values that differ from the style are set, so that editing the style in Word still has an effect.
+    """
     lengths = {
         "left_indent": paragraph.left,
         "right_indent": paragraph.right,
@@ -163,7 +169,7 @@ def _format(form: Any, paragraph: Paragraph) -> None:
 
 def _run(paragraph: Any, run: Run, usual: Font) -> None:
     made, font = paragraph.add_run(run.text), run.font
-    # First, and in the schema's order: python-docx then puts its own properties in their places among them.
+    # Add these first and in schema order. python-docx then inserts its own properties at the right positions.
     if font.is_gothic:
         made.element.get_or_add_rPr().append(fonts(GOTHIC))
     if font.spacing:

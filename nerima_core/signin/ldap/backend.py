@@ -1,4 +1,4 @@
-"""The authentication backend. The directory checks a password; accounts and roles are the application's alone."""
+"""The LDAP authentication backend. The directory only checks passwords; accounts and roles stay in the application."""
 
 import logging
 from typing import Any
@@ -18,14 +18,15 @@ DOWN = (
     "庁内の認証基盤（Active Directory）に接続できないため、パスワードを確認できません。"
     "時間をおいてやり直すか、情報システムの担当に連絡してください。管理者は、このシステムのパスワードでログインできます。"
 )
-# Active Directory reports a lockout (775) whatever the password, so it is named to everybody who fails, or nobody.
+# Active Directory reports a lockout (775) whatever the password, so a specific message would reveal that the account
+# exists. This one mentions the possibility to everybody who fails.
 REFUSED = (
     "利用者名またはパスワードが正しくありません。正しいはずの場合は、庁内のアカウントがロックされているか、"
     "無効になっていることがあります。情報システムの担当に連絡してください。"
 )
 _CHANGE = "庁内の端末（Windows）でパスワードを変更してから、新しいパスワードでログインしてください。"
 _ASK = "情報システムの担当に連絡してください。"
-# It gives these codes only for the right password, so they tell a stranger nothing.
+# Active Directory returns these codes only for a correct password, so explaining them reveals nothing to a stranger.
 _EXPLANATIONS = {
     "530": f"庁内のアカウントでは、この時間帯のログインが許可されていません。{_ASK}",
     "531": f"庁内のアカウントでは、ログインできる端末が制限されています。{_ASK}",
@@ -36,21 +37,24 @@ _EXPLANATIONS = {
 
 
 def came_from_directory(request: HttpRequest) -> bool:
-    """Whether the directory checked the password of this session."""
+    """Return whether this session was signed in through the LDAP backend."""
     return request.session.get(BACKEND_SESSION_KEY) == LDAP_BACKEND
 
 
 class LdapBackend:
-    """Stands before the backend of local passwords.
+    """An authentication backend that checks passwords against LDAP, and runs before the local password backend.
 
-    For an account that the directory has or once had, its word is final: a local password from earlier days must
-    not let in somebody who has left. Only while it is down does an administrator's count, so that somebody can act.
+    For an account that is or was in the directory, the directory's answer is final: an old local password must not let
+    in somebody who has left. Only during an outage may an administrator use a local password, so that somebody can act.
     """
 
     def authenticate(
         self, request: HttpRequest | None, username: str | None = None, password: str | None = None, **kwargs: Any
     ) -> User | None:
-        """None leaves it to the local password. Raises ValidationError with what the form is to say."""
+        """Return the user if the LDAP directory accepts the password, or None to leave the check to the local backend.
+
+        Raises PermissionDenied for wrong credentials, and ValidationError with a more specific message for the form.
+        """
         if not (username and password):
             raise PermissionDenied
         users = names.users_named(username)
@@ -58,17 +62,18 @@ class LdapBackend:
         if users and (user or users[0]).sign_in_method == SignInMethod.LOCAL:
             return None
         try:
-            entries = directory.find(username)  # for unknown names too: the page must not tell who has an account
+            entries = directory.find(username)  # also for unknown names, so as not to reveal who has an account
             methods.record_directory_states(dict.fromkeys(users, comparison.state_of(entries)))
             if not entries:
-                return None  # the next backend refuses an account that the directory once had
+                return None  # the next backend rejects an account that was once in the directory
             code = directory.refusal(entries[0], password) if users and len(entries) == 1 else ""
         except directory.Unavailable as error:
             logger.error("the LDAP directory is unavailable (%s); doctor names the cause", error)
             if user and user.may_have_local_password and user.has_usable_password() and Role.ADMIN in user.roles_today:
                 if user.check_password(password):
                     return None
-                # A password was tried, and must count towards the lockout; nobody else's was.
+                # This password was checked, so the failure counts towards the lockout. Other users' attempts during an
+                # outage do not.
                 user_login_failed.send(sender=__name__, credentials={"username": username}, request=request)
             raise ValidationError(DOWN, code="directory_down") from error
         if code is None:
@@ -80,5 +85,5 @@ class LdapBackend:
         raise PermissionDenied
 
     def get_user(self, user_id: Any) -> Any:
-        """As for a local password."""
+        """Load the session's user through the local password backend."""
         return get_backends()[-1].get_user(user_id)

@@ -1,4 +1,4 @@
-"""The comparison of the application's users with the directory's accounts, apart from signing in."""
+"""Checks, outside of signing in, whether users' LDAP accounts still exist and are enabled."""
 
 import logging
 from collections.abc import Iterable, Sequence
@@ -14,12 +14,15 @@ from nerima_core.signin.ldap import directory
 
 logger = logging.getLogger("signin.ldap.comparison")
 
-# Seconds for which a page trusts an answer. Each process remembers by itself, so that reading a page writes nothing.
+# Seconds for which a directory answer is reused. The cache is per process, so that viewing a page writes nothing.
 INTERVAL = 5 * 60
 
 
 def state_of(entries: Sequence[directory.DirectoryAccount]) -> DirectoryState:
-    """An entry that was moved out of the base, renamed or deleted is missing alike."""
+    """Return PRESENT, DISABLED or MISSING for a user, given the LDAP accounts that match the username.
+
+    An expired account counts as disabled. One that was deleted, renamed or moved out of the base DN is missing.
+    """
     if not entries:
         return DirectoryState.MISSING
     if all(entry.is_disabled or entry.is_expired for entry in entries):
@@ -28,26 +31,32 @@ def state_of(entries: Sequence[directory.DirectoryAccount]) -> DirectoryState:
 
 
 def read_states(users: Iterable[User]) -> dict[User, DirectoryState]:
-    """Ask the directory, and store nothing. Raises Unavailable."""
+    """Query the LDAP directory for each user's state, without storing it. Raises Unavailable."""
     by_name = {user.username: user for user in users}
     return {by_name[name]: state_of(entries) for name, entries in directory.find_each(list(by_name)).items()}
 
 
 def compare_all(now: datetime | None = None) -> None:
-    """Compare inactive users too, since they may be made active again. Raises Unavailable."""
+    """Read and store every user's LDAP directory state, if LDAP is configured.
+
+    Inactive users are included, since they may be reactivated. Raises Unavailable.
+    """
     if settings.LDAP_SERVER:
         methods.record_directory_states(read_states(User.objects.all()))
 
 
 def compare_for_list() -> None:
-    """Bring the list of users up to date: everybody once in an interval, and a new user at once."""
+    """Refresh the LDAP states that the user list shows: everybody's once per interval, and a new user's at once."""
     if settings.LDAP_SERVER:
         is_due = caches["counts"].add(_key("list"), True, INTERVAL)
         _compare_unless_down(User.objects.all() if is_due else User.objects.filter(directory_state=""))
 
 
 def ends_session(request: HttpRequest, user: User) -> bool:
-    """Say whether the directory has shut the signed-in user out. During an outage its last answer holds."""
+    """Return whether the session must end because the user's LDAP account is disabled or missing.
+
+    The directory is queried again when a check is due. During an outage the last stored answer applies.
+    """
     if not settings.LDAP_SERVER or user.sign_in_method == SignInMethod.LOCAL:
         return False
     key = _key(f"user:{user.pk}")
@@ -59,7 +68,10 @@ def ends_session(request: HttpRequest, user: User) -> bool:
 
 
 def _compare_unless_down(users: Iterable[User]) -> None:
-    """A silent server holds a request up for seconds, so after a failure no page asks until the next interval."""
+    """Read and store the users' LDAP states, unless the directory has failed in the current interval.
+
+    An unresponsive server delays a request for seconds, so a failure is logged and not retried until the next interval.
+    """
     if caches["counts"].get(_key("down")):
         return
     try:

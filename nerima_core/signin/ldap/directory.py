@@ -1,4 +1,4 @@
-"""The questions that the directory is asked, always over TLS with a checked certificate."""
+"""LDAP searches and password checks, always over TLS with a verified certificate."""
 
 import multiprocessing
 import os
@@ -16,30 +16,33 @@ from typing import Any
 from django.conf import settings
 
 TIMEOUT = 10  # seconds for one server, from the lookup of its name to its answer
-TOTAL_TIMEOUT = 25  # seconds for all servers; a sign-in asks twice, and gunicorn ends a request after 60
+TOTAL_TIMEOUT = 25  # seconds for all servers; a sign-in queries twice, and gunicorn ends a request after 60
 CONNECT_TIMEOUT = 3  # seconds for each address of a server's name
-_FLAGS, _DISABLED = "userAccountControl", 0x2  # Active Directory's
+_FLAGS, _DISABLED = "userAccountControl", 0x2  # an Active Directory attribute, and its "disabled" bit
 _EXPIRES = "accountExpires"  # Active Directory's, in units of 100 ns since 1601; 0 means never
 _CLASSES = "objectClass"
-# They are left out after the search: a filter that names a class which the server does not know matches nothing.
+# These are filtered out after the search, because a filter on a class that the server does not know matches nothing.
 _NO_PERSONS = {b"group", b"groupofnames", b"groupofuniquenames", b"posixgroup", b"computer"}
 _SECONDS_FROM_1601_TO_1970 = 11_644_473_600
-_NAMES_A_CONNECTION = 100  # their searches share one TIMEOUT
+_NAMES_A_CONNECTION = 100  # the searches on one connection share one TIMEOUT
 _SYSTEM_CERTIFICATES = "/etc/ssl/certs/ca-certificates.crt"
-_failed_at: dict[str, float] = {}  # by URL: a server that has failed this process is asked last
+_failed_at: dict[str, float] = {}  # by URL: a server that has failed in this process is tried last
 
 
 class Unavailable(Exception):
-    """No server answered, its certificate is not trusted, or it refused the application's own account."""
+    """Raised when no LDAP server can be used: bad settings, no answer, an untrusted certificate or a rejected bind."""
 
 
 class EmptyBase(Unavailable):
-    """The base holds no account at all. A setting or a permission is wrong then, and nobody has left."""
+    """Raised when the base DN contains no account at all.
+
+    That points to a wrong setting or permission, and must not be taken to mean that every user has left.
+    """
 
 
 @dataclass(frozen=True)
 class DirectoryAccount:
-    """An account of the directory."""
+    """An account found in the LDAP directory."""
 
     dn: str
     is_disabled: bool
@@ -48,14 +51,15 @@ class DirectoryAccount:
 
 
 def setting_faults() -> list[str]:
-    """Why the directory of the settings cannot be asked."""
+    """Return an error message for each problem with the LDAP configuration; empty if LDAP is not configured."""
     if not settings.LDAP_SERVER:
         return []
     needed = ("LDAP_BASE_DN", "LDAP_BIND_DN", "LDAP_BIND_PASSWORD")
     faults = [f"LDAP_SERVER を使うには、{name} を設定してください。" for name in needed if not getattr(settings, name)]
     if not all(url.startswith(("ldaps://", "ldap://")) for url in settings.LDAP_SERVER):
         faults.append("LDAP_SERVER は、ldaps://ホスト名 の形で指定してください。")
-    if settings.LDAP_CA_FILE and not os.path.isfile(settings.LDAP_CA_FILE):  # Path would raise in a closed folder
+    # Path.is_file would raise in an unreadable folder
+    if settings.LDAP_CA_FILE and not os.path.isfile(settings.LDAP_CA_FILE):
         faults.append(f"LDAP_CA_FILE（{settings.LDAP_CA_FILE}）を読めません。認証局の証明書（PEM）を置いてください。")
     if find_spec("ldap") is None:
         install = (
@@ -66,12 +70,15 @@ def setting_faults() -> list[str]:
 
 
 def find(username: str) -> list[DirectoryAccount]:
-    """The accounts of this name. Raises Unavailable."""
+    """Return the LDAP accounts that match the username. Raises Unavailable."""
     return find_each([username])[username]
 
 
 def find_each(usernames: Sequence[str]) -> dict[str, list[DirectoryAccount]]:
-    """Search for each name as a sign-in does, since only the server knows which spellings match. Raises Unavailable."""
+    """Return a dict from each username to its matching LDAP accounts. Raises Unavailable.
+
+    Each name gets its own search, as at sign-in, since only the server knows which spellings match.
+    """
     found: dict[str, list[DirectoryAccount]] = {}
     for start in range(0, len(usernames), _NAMES_A_CONNECTION):
         found |= _ask(partial(_search_each, usernames=usernames[start : start + _NAMES_A_CONNECTION]))
@@ -79,13 +86,16 @@ def find_each(usernames: Sequence[str]) -> dict[str, list[DirectoryAccount]]:
 
 
 def has_accounts(usernames: Sequence[str] = (), *, url: str = "") -> bool:
-    """Whether the base DN holds one of `usernames`, or without them any account. Raises Unavailable."""
+    """Return whether the base DN contains one of `usernames`, or any account if none are given. Raises Unavailable."""
     return _ask(lambda server: _holds_any(_as_reader(server), usernames), url)
 
 
 def refusal(entry: DirectoryAccount, password: str) -> str | None:
-    """None if the password is accepted, else Active Directory's `data` code or "". Raises Unavailable."""
-    if entry.is_disabled or not password:  # without a password LDAP binds anybody, anonymously
+    """Check the password against LDAP, and return None if it is accepted.
+
+    Otherwise return Active Directory's `data` error code, or "" if there is none. Raises Unavailable.
+    """
+    if entry.is_disabled or not password:  # LDAP accepts an empty password, as an anonymous bind
         return ""
     return _ask(lambda server: _bind(server, entry.dn, password))
 
@@ -108,7 +118,9 @@ def _holds_any(server: Any, usernames: Sequence[str] = ()) -> bool:
 
     try:
         return bool(_search(server, usernames, limit=1))
-    except ldap.SIZELIMIT_EXCEEDED:  # groups and computers filled the answer, which must not keep a leaver in
+    # Groups and computers filled the result. Assume that accounts exist, so that a user who has left is still locked
+    # out.
+    except ldap.SIZELIMIT_EXCEEDED:
         return True
 
 
@@ -153,10 +165,11 @@ def _bind(server: Any, dn: str, password: str) -> str | None:
 
 
 def _ask[T](question: Callable[[Any], T], only: str = "") -> T:
-    """The answer of the first server that gives one.
+    """Call `question` with a connection to each LDAP server in turn, and return the first result.
 
-    Each attempt is a child process, which can be killed: libldap's timeouts cover neither the lookup of a name nor
-    the TLS handshake, and a thread that hangs there would keep a processor busy for good.
+    `only` restricts it to the server with that URL. Raises Unavailable if all fail.
+    Each attempt runs in a child process, which can be killed: libldap's timeouts cover neither the DNS lookup nor the
+    TLS handshake, and a thread that hangs there would keep a processor busy for good.
     """
     if faults := setting_faults():
         raise Unavailable(faults[0])
@@ -191,7 +204,7 @@ def _answer[T](url: str, question: Callable[[Any], T], pipe: Connection) -> None
             (ldap.OPT_NETWORK_TIMEOUT, CONNECT_TIMEOUT),
             (ldap.OPT_X_TLS_REQUIRE_CERT, ldap.OPT_X_TLS_DEMAND),
             (ldap.OPT_X_TLS_CACERTFILE, settings.LDAP_CA_FILE or _SYSTEM_CERTIFICATES),
-            (ldap.OPT_X_TLS_NEWCTX, 0),  # last: it puts the options before it into force
+            (ldap.OPT_X_TLS_NEWCTX, 0),  # must be last: it applies the TLS options above
         ):
             server.set_option(option, value)
         if url.startswith("ldap://"):
@@ -202,5 +215,5 @@ def _answer[T](url: str, question: Callable[[Any], T], pipe: Connection) -> None
         pipe.send(answer)
     except EmptyBase as error:
         pipe.send(error)
-    except (ldap.LDAPError, ValueError) as error:  # ValueError: the file of certificates holds none
+    except (ldap.LDAPError, ValueError) as error:  # ValueError: the CA file contains no certificate
         pipe.send(Unavailable(type(error).__name__))

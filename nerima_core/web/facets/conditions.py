@@ -1,9 +1,9 @@
-"""What the query string asks of one column.
+"""Parses and applies the query string's filter condition for one column.
 
-f.所管課=収納課&f.所管課=税務課   one of these values; of a date, fiscal years
-f.件名.has=健診 委託              every word
-f.期限.from=R8.4&f.期限.to=R8.9   both included; dates or numbers
-f.期限.empty=1                    or empty; 0: or not empty
+f.所管課=収納課&f.所管課=税務課   any of these values; for a date column, fiscal years
+f.件名.has=健診 委託              contains every word
+f.期限.from=R8.4&f.期限.to=R8.9   an inclusive range of dates or numbers
+f.期限.empty=1                    also matches empty cells; 0 also matches filled ones
 """
 
 import json
@@ -27,18 +27,22 @@ from nerima_core.web.facets.definitions import DAYS, EMPTY, FILLED, Facet, as_da
 PREFIX = "f."
 PARTS = ("", ".has", ".from", ".to", ".empty")
 _MOST_VALUES, _LONGEST = 300, 200
-_NAMED = 3  # values that a chip spells out
+_NAMED = 3  # the most values that a chip lists by name
 _NUMBER = re.compile(r"(-?[0-9]{1,15})[件人回枚]?")
 _YEAR = re.compile(r"[1-8][0-9]{3}")
 
 
 class Unreadable(ValueError):
-    """A condition that is not understood; its text says why."""
+    """Raised for an invalid filter condition. Its message tells the user why."""
 
 
 @dataclass(frozen=True)
 class Condition:
-    """A row passes with one of `tokens`, all `words` and within the range, or else by being as `blanks` allow."""
+    """A filter condition on one column of a list.
+
+    A row matches if it has one of `tokens`, contains all `words` and lies within the range. It also matches if its cell
+    is empty or filled as `blanks` specifies.
+    """
 
     facet: Facet
     tokens: tuple[str, ...]
@@ -48,20 +52,20 @@ class Condition:
     blanks: tuple[str, ...]  # EMPTY, FILLED
 
     def as_q(self, name: str) -> Q:
-        """For rows that have the facet's expression under `name`."""
+        """Return the condition as a Q, for a queryset in which `name` is an alias of the column's expression."""
         empty = Q((f"{name}__isnull", True)) | (Q((name, "")) if self.facet.is_text else Q())
         filled = Q((f"{name}__isnull", False)) & (~Q((name, "")) if self.facet.is_text else Q())
         found = self._among(name)
         for word in self.words:
             narrow = unicodedata.normalize("NFKC", word)
-            # PostgreSQL would turn each long text into capitals, also for a word that has none.
+            # On PostgreSQL, icontains would uppercase each long text, even for a word without cased letters.
             lookup = "contains" if narrow.upper() == narrow.lower() else "icontains"
             found &= reduce(or_, (Q((f"{name}__{lookup}", one)) for one in spellings(word)))
         for lookup, limit in (("gte", self.lowest), ("lte", self.highest)):
             if limit is not None:
                 found &= Q((f"{name}__{lookup}", limit))
         if self.highest is not None and self.facet.is_text:
-            found &= filled  # a blank partial date is "", which lies before every day
+            found &= filled  # a blank partial date is "", which sorts before every day
         return reduce(or_, (filled if blank else empty for blank in self.blanks), found)
 
     def _among(self, name: str) -> Q:
@@ -74,7 +78,7 @@ class Condition:
         return Q((f"{name}__in", values)) if values else Q()
 
     def holds(self, value: Any) -> bool:
-        """As `as_q`, for a computed value."""
+        """Return whether a value computed in Python meets the condition."""
         if value is None or value == "":
             return EMPTY in self.blanks
         if FILLED in self.blanks or not self._parts():
@@ -88,7 +92,10 @@ class Condition:
         )
 
     def describe(self, *, in_full: bool = False) -> str:
-        """「要配慮個人情報：あり」."""
+        """Return the condition as Japanese text, such as 「要配慮個人情報：あり」.
+
+        A long list of values is abbreviated unless `in_full` is set.
+        """
         parts = ["かつ".join(self._parts(in_full)), *map(self.facet.label, self.blanks)]
         return f"{self.facet.column.condition_label}：{'、または'.join(filter(None, parts))}"
 
@@ -105,19 +112,19 @@ class Condition:
 
 
 def names_of(column: str) -> list[str]:
-    """The parameters of a column's condition."""
+    """Return the names of the query parameters that make up a column's filter condition."""
     return [f"{PREFIX}{column}{part}" for part in PARTS]
 
 
 def column_in(parameter: str) -> str:
-    """Return the name of the column whose condition the parameter is a part of."""
+    """Return the name of the column that a filter parameter such as "f.期限.from" refers to."""
     name = parameter.removeprefix(PREFIX)
     column, dot, part = name.rpartition(".")
     return column if dot + part in PARTS else name
 
 
 def read_condition(facet: Facet, query: QueryDict) -> Condition:
-    """Raises Unreadable."""
+    """Parse the column's filter condition from the query string. Raises Unreadable if it is invalid."""
     values, has, start, end, empty = ([one for one in query.getlist(n) if one] for n in names_of(facet.column.name))
     words = " ".join(has).split()
     is_wordy = facet.kind in (ColumnKind.TEXT, ColumnKind.LONG_TEXT, ColumnKind.CHOICE) and not facet.labels
@@ -134,7 +141,7 @@ def read_condition(facet: Facet, query: QueryDict) -> Condition:
 
 
 def _tokens_for(facet: Facet, value: str) -> list[str]:
-    """A choice is named by its stored code or by its label."""
+    """Return the tokens that a URL value stands for. A choice may be given by its stored code or by its label."""
     if value in facet.labels or facet.kind is not ColumnKind.CHOICE:
         return [value]
     typed = unicodedata.normalize("NFKC", value)
@@ -159,7 +166,10 @@ def _checked(facet: Facet, token: str) -> str:
 
 
 def _limit(facet: Facet, text: str, side: int) -> Any:
-    """A month or a 年度 begins a range with its first day, and ends one with its last."""
+    """Parse the lower (`side` 0) or upper (`side` 1) limit of a range, as a number or a date.
+
+    A month or a fiscal year gives its first day as a lower limit, and its last day as an upper one.
+    """
     if facet.kind is ColumnKind.NUMBER:
         return _number(text)
     if facet.kind not in DAYS:

@@ -1,4 +1,4 @@
-"""What a column is to the database: its kind and its expression, as declared or as its model field has them."""
+"""Derives a list column's facet (its kind and database expression) from its declaration or its model field."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -23,21 +23,21 @@ from nerima_core.organization.department_names import full_name_of
 from nerima_core.organization.models import Department
 from nerima_core.web.columns import DATE, NUMBER, Column, ColumnKind
 
-EMPTY, FILLED = "", "\n"  # tokens that no value has
+EMPTY, FILLED = "", "\n"  # the tokens for "empty" and "not empty"; no real value has them
 DAYS = (ColumnKind.DATE, ColumnKind.YEAR)
-_FEW = 15  # different texts that are offered to choose from
-_SHORT = 100  # characters of a text that a link can carry
+_FEW = 15  # the most distinct texts that are listed as choices
+_SHORT = 100  # the longest text, in characters, that a link can carry
 _NAMES = ("name", "short_name")
 
 
 @dataclass(frozen=True)
 class Facet:
-    """A column that can be sorted, filtered and counted.
+    """A list column with what is needed to sort, filter and count by it.
 
-    expression  None where the values are computed from the loaded rows
-    order       what it sorts by, with NULL for an empty cell
-    labels      by token. A token is a value as the URL spells it; that of a day is its fiscal year
-    is_text     whether "" is empty, too
+    expression  None if the values are computed from the loaded rows
+    order       the expression to sort by, with NULL for an empty cell
+    labels      labels by token. A token is a value as written in the URL; a date's token is its fiscal year
+    is_text     whether "" also counts as empty
     """
 
     column: Column
@@ -48,7 +48,7 @@ class Facet:
     is_text: bool = True
 
     def token(self, value: Any) -> str:
-        """The group that `value` is counted in."""
+        """Return the string under which `value` is counted and named in URLs. For a date, that is its fiscal year."""
         if value is None or value == "":
             return EMPTY
         if self.kind in DAYS:
@@ -56,13 +56,13 @@ class Facet:
         return FILLED if self.kind is ColumnKind.LONG_TEXT else _token(value)
 
     def tokens(self, value: object) -> list[str]:
-        """Return every group that `value` is counted in."""
+        """Return every token under which `value` is counted: one, or several for a multiple-choice column."""
         if self.column.is_multiple and value:
             return list(json.loads(str(value)))
         return [self.token(value)]
 
     def label(self, token: str) -> str:
-        """Of a group."""
+        """Return the display label for a token, which is a column value as written in a URL."""
         if token in self.labels:
             return self.labels[token]
         if token in (EMPTY, FILLED):
@@ -72,18 +72,18 @@ class Facet:
         return token
 
     def shown(self, value: Any) -> Any:
-        """The cell of a column that has nothing but its expression."""
+        """Return what a cell shows for a database value: its choice or fiscal-year label, or else the value itself."""
         token = self.token(value)
         return self.label(token) if token in self.labels or (token and self.kind is ColumnKind.YEAR) else value
 
 
 def as_day(value: date) -> date:
-    """The local day of a moment."""
+    """Return a datetime's local date, or a date unchanged."""
     return timezone.localdate(value) if isinstance(value, datetime) else value
 
 
 def stored_facet(column: Column, rows: QuerySet[Any]) -> Facet | None:
-    """The facet of a column whose values the database knows."""
+    """Return the column's facet if the database can sort and filter by the column, else None."""
     declared = column.expression() if callable(column.expression) else column.expression
     if declared is None and column.plain is None and isinstance(column.value, str):
         return _derived(column, column.value, rows)
@@ -93,13 +93,15 @@ def stored_facet(column: Column, rows: QuerySet[Any]) -> Facet | None:
 
 
 def computed_facet(column: Column, values: Sequence[Any]) -> Facet:
-    """The facet of any other column, of the kind that its `values` have."""
+    """Return the facet of a column that is computed in Python. Unless declared, its kind is inferred from `values`."""
     kind = column.kind or _kind_of_values(column, [one for one in values if one not in (None, "")])
     return Facet(column, kind, labels=_labels(column.choices, kind))
 
 
 def plain(value: Any) -> Any:
-    """What a computed cell is compared by."""
+    """Return a cell value in comparable form: a partial date's first day; None, an int or a date as is;
+    else a string.
+    """
     if isinstance(value, PartialDate):
         return value.start
     return value if value is None or isinstance(value, int | date) else str(value)
@@ -107,14 +109,17 @@ def plain(value: Any) -> Any:
 
 @cache
 def holds_encrypted(model: Any) -> bool:
-    """Whether a function of its rows may decrypt something, so that only declared columns are safe in a URL."""
+    """Return whether the model, or one that it has a foreign key to, has an encrypted field.
+
+    A computed column may then expose decrypted text, so only explicitly declared columns are safe to filter in a URL.
+    """
     tables = [model, *(one.related_model for one in model._meta.concrete_fields if one.is_relation)]
     return any(isinstance(one, SealedField) for table in tables for one in table._meta.concrete_fields)
 
 
 @cache
 def department_in(model: Any, value: str) -> str:
-    """The path to the department whose name the dotted `value` is; "" where it is something else."""
+    """Return the lookup path to the department if the dotted path `value` reads a department's name, else ""."""
     *path, name = value.split(".")
     found = _field_at(model, tuple(path)) if name in ("name", "full_name") else None
     return "__".join(path) if found is not None and found.related_model is Department else ""
@@ -134,7 +139,10 @@ def _derived(column: Column, value: str, rows: Any) -> Facet | None:
 
 @cache
 def _field_at(model: Any, path: tuple[str, ...]) -> Any:
-    """Along foreign keys only: a reverse relation would repeat rows."""
+    """Return the model field at the end of `path`, or None if there is none.
+
+    Only to-one relations are followed, because a to-many relation would repeat rows.
+    """
     found = None
     for name in path:
         try:
@@ -176,7 +184,7 @@ def _typed(column: Column, expression: Any, rows: QuerySet[Any], kind: ColumnKin
 def _kind_of_field(output: Any, choices: Mapping[Any, Any]) -> ColumnKind | None:
     if isinstance(output, models.BooleanField):
         return ColumnKind.YES_NO
-    if set(choices) - {None, ""}:  # a label for the empty cell alone makes no choice
+    if set(choices) - {None, ""}:  # a label for the empty value alone does not make a choice column
         return ColumnKind.CHOICE
     if isinstance(output, models.DateField | type(StartTransform.output_field)):
         return ColumnKind.DATE

@@ -9,11 +9,14 @@ from nerima_core.web.columns import Column
 from nerima_core.web.facets.conditions import PREFIX, column_in, names_of
 from nerima_core.web.facets.queries import SORT, TALLY
 
-_NAMING = (SORT, TALLY, column_selection.NAME)  # the parameters whose values are columns
+_NAMING = (SORT, TALLY, column_selection.NAME)  # the parameters whose values are column names
 
 
 def with_present_names(params: QueryDict, columns: Sequence[Column]) -> QueryDict:
-    """Former names are looked up only where `params` has a name that no column has now."""
+    """Return the query parameters with the old names of renamed columns replaced by their current names.
+
+    Old names are looked up only if `params` contains a name that no column has.
+    """
     named = {column_in(key) for key in params if key.startswith(PREFIX)}
     named |= {value.removeprefix("-") for key in _NAMING for value in params.getlist(key) if value}
     unknown = named - {column.name for column in columns}

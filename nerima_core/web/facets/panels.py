@@ -1,4 +1,4 @@
-"""What a list's page shows of its ListQuery: sortable headings, chips, 条件を追加 and 集計."""
+"""Builds a list page's sort links, condition chips, filter panel (条件を追加) and tally panel (集計)."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -17,7 +17,10 @@ _RANGES = {ColumnKind.DATE: ("から", "まで"), ColumnKind.NUMBER: ("以上", 
 
 
 def context_of(query: ListQuery) -> dict[str, Any]:
-    """`list.facets` of ui/list.html. The two panels cost queries, so they are made only when asked for."""
+    """Return the context `list.facets` for ui/list.html.
+
+    The filter and tally panels cost queries, so they are built only when they are opened.
+    """
     if not query.offered:
         return {}
     tally_url, tallied = _url_before(query, TALLY), query.params.get(TALLY, "")
@@ -38,14 +41,17 @@ def context_of(query: ListQuery) -> dict[str, Any]:
 
 
 def order_words(query: ListQuery) -> str:
-    """「期限の昇順」; empty for the list's own order."""
+    """Return the chosen sort order as Japanese text, such as 「期限の昇順」, or "" for the list's default order."""
     if not query.sorted_by:
         return ""
     return f"{query.offered[query.sorted_by].label}の{'降順' if query.is_descending else '昇順'}"
 
 
 def url(query: ListQuery, without: Iterable[str] = (), added: Iterable[tuple[str, str]] = ()) -> str:
-    """The list's first page with other parameters, and without the fields that a form left empty."""
+    """Return the query string of the list's first page, with the parameters in `without` removed and `added` appended.
+
+    Empty parameters are dropped.
+    """
     return f"?{urlencode([*_pairs(query, without), *added])}"
 
 
@@ -55,12 +61,12 @@ def _pairs(query: ListQuery, without: Iterable[str] = ()) -> list[tuple[str, str
 
 
 def _url_before(query: ListQuery, name: str) -> str:
-    """Up to the value of `name`: a page has dozens of these links."""
+    """Return the list's query string ending in "`name`=", so that dozens of links can cheaply append their value."""
     return url(query, [name], [(name, "")])
 
 
 def _sorts(query: ListQuery) -> dict[str, tuple[str, str]]:
-    """By column, where its heading leads, and its aria-sort."""
+    """Return a dict from column name to its heading's sort link and aria-sort value."""
     start = _url_before(query, SORT)
     links = {name: (start + quote_plus(name), "") for name in query.offered}
     if name := query.sorted_by:
@@ -76,7 +82,7 @@ def _parameter(facet: Facet, token: str) -> tuple[str, str]:
 
 
 def _in_order(facet: Facet, counts: Counter[str]) -> list[str]:
-    """Years and numbers from the highest, anything else the most frequent first; the empty group last."""
+    """Return the counted tokens in display order: years and numbers descending, others by frequency, empty last."""
     is_numeric = facet.kind in (*DAYS, ColumnKind.NUMBER)
     filled = sorted(set(counts) - {EMPTY}, key=lambda token: (-(int(token) if is_numeric else counts[token]), token))
     return filled + [EMPTY] * (EMPTY in counts)
@@ -86,7 +92,8 @@ def _tally(query: ListQuery, name: str) -> dict[str, Any]:
     facet, counts = query.facet(name), query.counts(name)
     tokens, largest = _in_order(facet, counts), max(counts.values(), default=1)
     values, *_, empty = names_of(name)
-    # Words and a range stay, since a fiscal year may lie in it only partly; no empty cell meets them.
+    # A group's link keeps the search words and the range, since a fiscal year may lie only partly in the range. The
+    # empty group's link drops them, because no empty cell matches them.
     groups = [
         {
             "label": facet.label(token),
@@ -107,14 +114,17 @@ def _tally(query: ListQuery, name: str) -> dict[str, Any]:
 
 
 def _narrowed(query: ListQuery, facet: Facet, token: str) -> list[tuple[str, str]]:
-    """The parameter that leaves one group. "Or not empty" would undo the words of a condition."""
+    """Return the query parameter that narrows the list to one tally group.
+
+    Return `[]` for the "not empty" group while search words apply, since "or not empty" would cancel those words.
+    """
     condition = query.conditions.get(facet.column.name)
     is_needless = token == FILLED and condition and condition.words and FILLED not in condition.blanks
     return [] if is_needless else [_parameter(facet, token)]
 
 
 def _picker(query: ListQuery) -> dict[str, Any]:
-    """One form for all columns, so that several conditions take one request."""
+    """Return the context of the filter panel. One form covers all columns, so several conditions take one request."""
     asked = [*query.errors, query.params.get(PICK, ""), *query.offered]
     opened = next(name for name in asked if name in query.offered)
     groups: dict[str, list[dict[str, Any]]] = {}

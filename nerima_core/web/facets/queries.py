@@ -1,4 +1,4 @@
-"""A list's rows under the conditions and in the order of the query string, and their counts by a column."""
+"""Filters, sorts and counts a list's rows by its columns, as the query string specifies."""
 
 import re
 from collections import Counter
@@ -22,10 +22,11 @@ _DIGITS = re.compile(r"([0-9]{1,18})")
 
 
 class ListQuery:
-    """`rows` are all that the list would show without it, so no count can tell of any other.
+    """Applies the query string's column conditions and sort order to a list's rows, and counts them by column.
 
-    The database does the work for a column with an expression. For the others, and for rows that are no queryset,
-    the rows are loaded once, and only when such a column is asked about; `view` says what the columns read of them.
+    `rows` must be what the list would show without those conditions, so that no count reveals any other row.
+    The database does the work for a column with an expression. For other columns, and if `rows` is not a queryset, the
+    rows are loaded once, and only when needed. `view` prepares them for the columns to read.
     """
 
     def __init__(self, params: QueryDict, columns: Sequence[Column], rows: Any, view: Any) -> None:
@@ -65,12 +66,14 @@ class ListQuery:
 
     @cached_property
     def kept(self) -> list[tuple[str, str]]:
-        """Its parameters, for the links and forms of the list's other filters."""
+        """The condition, sort and tally parameters that the links and forms of the list's other filters
+        must preserve.
+        """
         names = [*(key for name in self.conditions for key in names_of(name)), SORT, TALLY]
         return [(key, text) for key in names for text in self.params.getlist(key) if text]
 
     def facet(self, name: str) -> Facet:
-        """Of an offered column."""
+        """Return the facet of the filterable column `name`, cached after the first call."""
         if name not in self._facets:
             column = self.offered[name]
             stored = stored_facet(column, self.rows) if self._is_stored else None
@@ -81,7 +84,7 @@ class ListQuery:
 
     @cached_property
     def _loaded(self) -> dict[Any, Any]:
-        """What the columns read, by primary key, or by place in a plain list."""
+        """All the rows, loaded and prepared for the columns, keyed by primary key or, for a plain list, by index."""
         rows = list(self._view.with_details(self.rows))
         keys = [row.pk for row in rows] if self._is_stored else range(len(rows))
         return dict(zip(keys, self._view.present(rows), strict=True))
@@ -105,7 +108,7 @@ class ListQuery:
     # The rows
 
     def result(self) -> Any:
-        """Filtered and sorted; a queryset stays one."""
+        """Return the filtered and sorted rows. A plain queryset is returned as a queryset."""
         if self._is_stored:
             return self.sort(self._filtered(self.conditions))
         if not (self.conditions or self.sorted_by):
@@ -123,7 +126,10 @@ class ListQuery:
         return rows.filter(pk__in=self._keys(computed)) if computed else rows
 
     def sort(self, rows: Any) -> Any:
-        """A queryset in the order asked for. Empty cells come last, and equal ones keep the list's own order."""
+        """Order the queryset by the requested column, if any.
+
+        Empty cells come last, and ties keep the default order.
+        """
         if not self.sorted_by:
             return rows
         order = self.offered[self.sorted_by].order or self.facet(self.sorted_by).order
@@ -132,13 +138,16 @@ class ListQuery:
             key = Concat(Value(","), Cast("pk", CharField()), Value(","))
             first = StrIndex(Value(f"{places},"), key).asc()
         else:
-            # By name: Django mixes up the tables of nested subqueries in an ordering that paging nests once more.
+            # Order by an alias: Django confuses the tables of nested subqueries in an ordering that paging nests again.
             rows, named = rows.alias(facet_order=order), F("facet_order")
             first = named.desc(nulls_last=True) if self.is_descending else named.asc(nulls_last=True)
         return rows.order_by(first, *(rows.query.order_by or rows.model._meta.ordering), "pk")
 
     def counts(self, name: str, *, without_own: bool = False) -> Counter[str]:
-        """The rows by their token in a column, each once; `without_own`: as if it had no condition."""
+        """Count the filtered rows by their value (token) in the column `name`.
+
+        With `without_own`, the condition on that column itself is ignored.
+        """
         facet = self.facet(name)
         conditions = {other: one for other, one in self.conditions.items() if other != name or not without_own}
         if facet.expression is None:
@@ -172,14 +181,21 @@ class ListQuery:
 
     @cached_property
     def shown(self) -> list[Column]:
-        """The usual columns and the extra ones that are chosen; without a choice, those that sort or still vary."""
+        """The columns to display: the regular ones, plus the extra ones that the user chose.
+
+        If the user chose none, an extra column is shown when the list is sorted by it or its filter allows several
+        values.
+        """
         wanted = set(self.params.getlist(column_selection.NAME))
         if not any(column.name in wanted for column in self.columns):
             wanted = {self.sorted_by, *(name for name, one in self.conditions.items() if not _is_one_value(one))}
         return [column for column in self.columns if not column.is_extra or column.name in wanted]
 
     def with_cells(self, page: Sequence[Any] | None = None) -> list[Column]:
-        """`shown`, ready for the rows of `page`, or for all; one query for those that have only an expression."""
+        """Return the displayed columns, ready to render the rows of `page`, or all rows if `page` is None.
+
+        The values of columns that have only an expression are fetched in one query.
+        """
         facets = [self.facet(column.name) for column in self.shown if not column.value]
         if not facets:
             return self.shown
@@ -202,6 +218,6 @@ def _is_one_value(condition: Condition) -> bool:
 
 
 def _natural(value: Any) -> list[Any]:
-    """第2回 before 第10回, and 900人 before 1,000人."""
+    """Return a natural sort key, so that 第2回 comes before 第10回, and 900人 before 1,000人."""
     parts = _DIGITS.split(search_key(str(value)).replace(",", ""))
     return [int(part) if at % 2 else part for at, part in enumerate(parts)]

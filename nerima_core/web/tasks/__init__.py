@@ -1,4 +1,4 @@
-"""What waits for somebody (要対応). Each app declares its task sources in its `tasks.py` (docs/development.md)."""
+"""Users' to-do tasks (要対応). Each app declares its task sources in its `tasks.py` (docs/development.md)."""
 
 from nerima_core.web.tasks.registry import open_rows, register
 from nerima_core.web.tasks.sources import Calendar, Drafts, Due, Priority, Task, TaskSource, department_names

@@ -1,4 +1,4 @@
-"""What users are reminded of on a day: a task has arrived, its deadline is near, or it has passed."""
+"""Works out a user's reminders for a day: a task has arrived, its deadline is near, or its deadline has passed."""
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -13,11 +13,11 @@ from nerima_core.web.tasks import queries
 from nerima_core.web.tasks.registry import sources_for
 from nerima_core.web.tasks.sources import Task, TaskSource, row_of
 
-HEAD_DAYS = 3  # before a legal deadline, or on the last open day before that
+HEAD_DAYS = 3  # days before a legal deadline on which the head is reminded, or on the last open day before that
 
 
 class AlertKind(Enum):
-    """One notice each, under this heading."""
+    """The kinds of reminder. Each kind is sent as one notice, whose heading is the value."""
 
     LEGAL = "法定の期限のお知らせ"
     DEADLINE = "期限のお知らせ"
@@ -26,7 +26,10 @@ class AlertKind(Enum):
 
 @dataclass(frozen=True)
 class Alert:
-    """One line of a notice. It is sent unless all its `stages` were; `since` is the day on which the last began."""
+    """One reminder about a task, which becomes a line of a notice.
+
+    It is sent unless all its `stages` were already sent. `since` is the day on which the last stage began.
+    """
 
     source: TaskSource
     item: object
@@ -44,7 +47,7 @@ class Alert:
 
     @property
     def subject(self) -> str:
-        """Tells it from other tasks, and stays when its row is edited."""
+        """A string that identifies the alert's task, and stays the same when the task's row is edited."""
         url = self.source.reminded_url(self.task)
         return f"{self.source.code} {getattr(row_of(self.item) or self.item, 'pk', '')} {url}"
 
@@ -61,7 +64,7 @@ class Alert:
         return self.source.calendar.label if self.deadline and self.source.calendar else self.source.title
 
     def __str__(self) -> str:
-        """Return the line as a mail may have it."""
+        """Return the reminder's line, naming the case only in a way that is safe for mail."""
         name = self.task.outside_title or self.source.outside_name(self.item)
         what = f"{self.label}「{name}」" if name else self.label
         if self.deadline is None:
@@ -69,18 +72,21 @@ class Alert:
         day = format_date(self.deadline, "weekday")
         noun = "目安" if self.task.is_guideline else "期限"
         when = f"の{noun}（{day}）を経過しました" if self.is_late else f"の{noun}は、{day}です"
-        if until := self.source.countdown(self.deadline).until:  # the home counts to this day
+        if until := self.source.countdown(self.deadline).until:  # the home page counts down to this day
             when += f"。閉庁日のため、{format_date(until, 'weekday')}までに対応してください"
         return f"{what}{when}。つぎの処理：{self.task.verb}"
 
 
 def key_of(text: str) -> str:
-    """What is stored of a reminder: it says nothing of the case."""
+    """Return the hash under which a reminder is recorded, so that the record reveals nothing about the case."""
     return sha256(text.encode()).hexdigest()[:32]
 
 
 def alerts_of(user: User, day: date, is_wanted: Callable[[TaskSource], bool]) -> Iterator[tuple[User, Alert]]:
-    """Of the user's tasks in these sources, each with its recipient: the user, or a head."""
+    """Yield (recipient, alert) for the user's tasks in the sources that `is_wanted` accepts.
+
+    The recipient is the user or, for a legal deadline, also the department head.
+    """
     sources = [its for one in sources_for(user, day) if is_wanted(one) and (its := one.for_reminders())]
     for found in queries.find(sources, ahead=True):
         source, heads = found.source, _heads(found.source)
@@ -90,7 +96,10 @@ def alerts_of(user: User, day: date, is_wanted: Callable[[TaskSource], bool]) ->
 
 
 def _heads(source: TaskSource) -> set[User]:
-    """Of the departments in which the user has a legal task. A stand-in's head may not see the case."""
+    """Return the department heads to remind of the user's deadlines in this source; empty unless they are legal ones.
+
+    Departments in which the user is only a stand-in are skipped, since their head may not be allowed to see the case.
+    """
     if not source.is_legal:
         return set()
     held = [one for action in source.actions for one in source.user.assignments_for(action)]
@@ -99,7 +108,11 @@ def _heads(source: TaskSource) -> set[User]:
 
 
 def _deadlines(source: TaskSource, item: object, task: Task | None) -> Iterator[tuple[date, Task]]:
-    """The calendar knows all of an item's, also before it is a task (`task` is None); else the task knows its own."""
+    """Yield (deadline, task) for each of the item's deadlines that needs a reminder.
+
+    The source's calendar entries come first, and exist even before the item is a task (`task` is None). Without any,
+    the task's own deadline is used.
+    """
     if task and task.is_awaited and not source.is_legal:
         return
     dues = [due for due in source.outside_dates(item) if not due.is_event]
@@ -120,9 +133,9 @@ def _alerts(source: TaskSource, item: object, task: Task | None) -> Iterator[Ale
             yield Alert(source, item, line, ["late"], deadline)
             continue
         times = sorted(source.reminder_days(item), reverse=True)
-        left = source.countdown(deadline).days  # to the last open day, as the home counts
+        left = source.countdown(deadline).days  # to the last open day, as on the home page
         if due := [days for days in times if left <= days]:
-            stages = [str(nth) for nth in range(len(due))]  # not by their days, which may be changed
+            stages = [str(nth) for nth in range(len(due))]  # numbered, because the reminder days may be changed
             yield Alert(source, item, line, stages, deadline, deadline - timedelta(days=due[-1]))
     if task and not task.is_awaited and source.announces_arrival:
         yield Alert(source, item, task, [f"new {getattr(item, 'turn', '')}"])

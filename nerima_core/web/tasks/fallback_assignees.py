@@ -1,4 +1,7 @@
-"""The tasks of a 課 that lacks an account: the head's without a clerk, and the office's if nobody can take them."""
+"""Reassigns the tasks of a section (課) that lacks user accounts.
+
+They go to the department head if there is no clerk, and to the privacy office if nobody in the section can take them.
+"""
 
 from copy import copy
 from dataclasses import replace
@@ -18,12 +21,18 @@ NOBODY_MAY = "担当する課に、この処理ができるアカウントがあ
 
 
 def awaiting_account(task: Task) -> Task:
-    """Return `task` as a wait for the administrator, whose own task it is (`administration.account_tasks`)."""
+    """Return a copy of the task, marked as waiting for the administrator to register an account.
+
+    The administrator has a separate task for that (`administration.account_tasks`).
+    """
     return replace(task, detail=f"{NOBODY_MAY}　{task.detail}", step_url="", is_awaited=True, is_unattended=True)
 
 
 class FallsToHead(TaskSource):
-    """`register` puts it before each source whose `roles` name the clerk but not the head."""
+    """A task source mixin that gives a clerk's tasks to the department head if the section has no clerk.
+
+    `register` adds it to each source whose `roles` include the clerk but not the head.
+    """
 
     def is_offered(self) -> bool:
         is_head = Role.HEAD in self.user.roles_today and self.user.roles_today.isdisjoint(self.except_roles)
@@ -35,7 +44,10 @@ class FallsToHead(TaskSource):
 
 
 class FallsToOffice(TaskSource):
-    """`register` puts it before each source that has an action of `STOOD_IN_FOR`."""
+    """A task source mixin that gives tasks to the privacy office if no account in their section can take them.
+
+    `register` adds it to each source that has an action in `STOOD_IN_FOR`.
+    """
 
     is_for_calendar = False
 
@@ -43,7 +55,9 @@ class FallsToOffice(TaskSource):
         return self._is_office() or super().is_offered()
 
     def _is_office(self) -> bool:
-        """The only officer acts for every department anyway."""
+        """Return whether the user is privacy office staff, other than a sole officer, who acts for every department
+        anyway.
+        """
         return Role.OFFICE in self.user.roles_today and not any(one.is_proxy for one in self.user.assignments_today)
 
     def own_rows(self) -> QuerySet:
@@ -64,7 +78,9 @@ class FallsToOffice(TaskSource):
         return blocked.exclude(pk__in=self.permitted(rows, self.actions).values("pk"))
 
     def calendar_items(self) -> QuerySet:
-        """A date does not say whose it is, and the query that tells is costly to build."""
+        """Return the calendar's items without the costly annotations that say whose task each is, which dates do not
+        need.
+        """
         source = copy(self)
         source.is_for_calendar = True
         found: QuerySet = super(FallsToOffice, source).calendar_items()
@@ -94,7 +110,9 @@ class FallsToOffice(TaskSource):
 
 
 def _is_open_to_office(action: str) -> bool:
-    """Return whether the office may do all that the staff of a 課 without an account could."""
+    """Return whether the privacy office may take the action in every case in which an unstaffed
+    section's staff could.
+    """
     grants = rules.RULES[action].grants
     office = grants.get(Role.OFFICE)
     if office is None or office.scope not in (rules.Scope.WARD, rules.Scope.UNSTAFFED):
@@ -104,7 +122,10 @@ def _is_open_to_office(action: str) -> bool:
 
 @cache
 def with_fallback(source: type[TaskSource], actions: tuple[str, ...]) -> type[TaskSource]:
-    """`source` under its own name, with those classes that it needs. A computed one says itself whose its tasks are."""
+    """Return a same-named subclass of the task source with the fallback mixins that it needs, or the source itself.
+
+    A computed source is returned unchanged, because it assigns its tasks itself.
+    """
     bases: list[type[TaskSource]] = [] if STOOD_IN_FOR.isdisjoint(actions) else [FallsToOffice]
     if Role.CLERK in source.roles and Role.HEAD not in source.roles:
         bases.append(FallsToHead)

@@ -1,4 +1,4 @@
-"""The keys that tell cases and tasks apart."""
+"""Builds the string keys that identify cases and tasks."""
 
 from typing import cast
 
@@ -19,10 +19,10 @@ def case_key_of(row: Model, field: str = "pk") -> str:
 
 
 def paper_key(dispatch: int) -> str:
-    """Return the key of the task to issue or send a paper, which its case's source may name too."""
+    """Return the key of the task to issue or send a document. The task source of its case may use the same key."""
     return f"paper:{dispatch}"
 
 
 def approval_key(dispatch: int) -> str:
-    """Return the key of the task to approve a paper."""
+    """Return the key of the task to approve a document."""
     return f"approval:{dispatch}"

@@ -1,4 +1,4 @@
-"""A notice that asks for a task is read once that task is done, by whomever."""
+"""Marks a notice as read once the tasks that it is about are done, no matter by whom."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -17,7 +17,7 @@ from nerima_core.web.tasks.registry import sources_for
 
 
 def read_done(day: date, which: Q | None = None) -> int:
-    """Mark the unread notices as read whose tasks are all done; returns how many. `which` narrows them."""
+    """Mark as read the unread notices whose tasks are all done, and return how many. `which` filters the notices."""
     asking = Notice.objects.filter(which or Q(), read_at=None).exclude(tasks="").select_related("user")
     by_user: dict[User, list[Notice]] = defaultdict(list)
     for notice in asking:
@@ -30,14 +30,17 @@ def read_done(day: date, which: Q | None = None) -> int:
 
 
 def _done(user: User, day: date, keys: Iterable[str]) -> set[str]:
-    """Of `Notice.task_key`s. One that no source knows is not done, so nothing is marked by mistake."""
+    """Return the subset of `keys` (from `Notice.task_key`) whose tasks are no longer open for the user.
+
+    A key that no source recognizes counts as not done, so that no notice is marked by mistake.
+    """
     asked: dict[tuple[str, str], set[int]] = defaultdict(set)
     for key in keys:
         code, model, pk = key.split(":")
         asked[code, model].add(int(pk))
     codes, done = {code for code, _ in asked}, set()
     for source in (one for one in sources_for(user, day) if one.code in codes and one.has_rows):
-        # A head is also told of the staff's tasks, and a 課 of those that are its clerks' alone.
+        # A head is also notified of the staff's tasks, and a section of tasks that are only its clerks'.
         reminded = source.for_reminders()
         rows = reminded.own_rows() if reminded else source.rows()
         if pks := asked.get((source.code, rows.model._meta.model_name)):
@@ -47,7 +50,11 @@ def _done(user: User, day: date, keys: Iterable[str]) -> set[str]:
 
 
 def read_done_by_step(request: HttpRequest, response: HttpResponse) -> None:
-    """Check the user's own notices, and everybody's that lead to the same case. The hourly round checks all."""
+    """After a request that took a step, mark as read the related notices whose tasks are now done.
+
+    This covers the user's own notices, and other users' notices about the same page or tasks. The hourly run checks
+    all.
+    """
     if menu_counts.is_step(request, response):
         own = Notice.objects.filter(user=request.user.pk, read_at=None).exclude(tasks="")
         same_case = Q(url=urlsplit(response["Location"]).path) | Q(tasks__in=own.values("tasks"))

@@ -1,4 +1,4 @@
-"""What the sources hold: whether anything at all, then how many for one user, then the rows that are shown."""
+"""Queries task sources in stages: whether they have any open rows, how many one user has, then the rows to show."""
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping
@@ -20,7 +20,7 @@ from nerima_core.web.tasks.registry import sources_for
 from nerima_core.web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource, row_of
 from nerima_core.web.tasks.start_dates import last_written, local_day
 
-# A key has no history, but its erasure is also written to its case, which outdates the kept tasks.
+# A case key has no history, but its erasure is also written to its case, which invalidates the cached tasks.
 # A recheck's result only says which rows need no comparison.
 IGNORED_TABLES = [CaseKey._meta.db_table, RecheckResult._meta.db_table]
 _MEMOS: dict[str, ResultCache[Any]] = defaultdict(lambda: ResultCache(ignoring=IGNORED_TABLES, room=USERS_A_DAY))
@@ -30,26 +30,29 @@ _ANSWERS = Probes(room=USERS_A_DAY)
 
 @dataclass(frozen=True)
 class OpenTasks:
-    """What waits in one source. There may be thousands, so only a computed source has its `items` at hand."""
+    """The open tasks of one source: their total, and a lazy way to read them.
+
+    There may be thousands, so only a computed source has its `items` loaded.
+    """
 
     source: TaskSource
-    rows: Callable[[], QuerySet]  # not built where the tasks are kept
+    rows: Callable[[], QuerySet]  # lazy, so that the queryset is not built when the tasks are cached
     total: int
     items: list[Any] | None = None
 
     def read(self, limit: int) -> list[Task]:
-        """The first tasks."""
-        if self.items is not None:  # no query reads them, so a memo would never see them change
+        """Return the first `limit` tasks."""
+        if self.items is not None:  # no query reads these items, so the cache would never be invalidated
             return self._tasks(self.items[:limit])
         purpose = self.source.code, min(limit, self.total)
         return _kept(self.source, purpose, lambda: self._tasks(list(self._in_order()[:limit])))
 
     def read_all(self) -> list[tuple[Any, Task | None]]:
-        """Every item with its task; None where it is as yet only in the calendar."""
+        """Return (item, task) for every item. The task is None for an item that so far appears only in the calendar."""
         rows = self._in_order()
         if isinstance(rows, QuerySet) and self.source.can_return and hasattr(rows.model.history.model, "status"):
             before = rows.model.history.filter(~Q(status=OuterRef("status")), id=OuterRef("pk")).order_by("-history_id")
-            rows = rows.annotate(turn=Subquery(before.values("history_id")[:1]))  # a new one with each change of state
+            rows = rows.annotate(turn=Subquery(before.values("history_id")[:1]))  # changes with each change of status
         items = list(rows)
         pressing = [item for item in items if self.source.is_pressing(item)]
         ahead = [(item, None) for item in items if not self.source.is_pressing(item)]
@@ -66,7 +69,7 @@ class OpenTasks:
         return ordered
 
     def _tasks(self, items: list[Any]) -> list[Task]:
-        """Each with what it leaves to its source."""
+        """Build the items' tasks, filling in the source's defaults for verb, button, keys and start date."""
         source, tasks = self.source, []
         for item, task in zip(items, source.tasks(items), strict=True):
             fields: dict[str, Any] = {"verb": task.verb or source.verb, "button": task.button or source.button}
@@ -107,14 +110,20 @@ def _since(source: TaskSource, row: Model | None, task: Task) -> date | None:
 
 
 def find(sources: Iterable[TaskSource], *, ahead: bool = False) -> list[OpenTasks]:
-    """Those of `sources` in which something waits. `ahead`: with the items that are as yet only in the calendar."""
+    """Return an OpenTasks for each of the sources in which its user has open tasks.
+
+    With `ahead`, items that so far appear only in the calendar are included.
+    """
     sources = list(sources)
     left = {source for its in open_by_module(sources).values() for source in its}
     return find_own([source for source in sources if source in left], ahead=ahead)
 
 
 def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]:
-    """Those in which anything waits for anybody. Most are empty most of the time, and all users share the answer."""
+    """Return the sources that may have open tasks for any user, grouped by `memo_group`.
+
+    Most sources are empty most of the time, so this check is cached and shared by all users.
+    """
     sources = list(sources)
     if not sources:
         return {}
@@ -133,14 +142,17 @@ def _probe_of(source: TaskSource) -> QuerySet:
     return _probe(kind, tuple(options.items()), source.day, municipality.last_read())
 
 
-@lru_cache(maxsize=512)  # building a probe takes longer than asking it
+@lru_cache(maxsize=512)  # building a probe query takes longer than running it
 def _probe(kind: type, options: tuple[tuple[str, object], ...], day: date, town: Hashable) -> QuerySet:
     source: TaskSource = kind(User(), day, {}, **dict(options))
     return source.probe()
 
 
 def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = None) -> list[OpenTasks]:
-    """As `find`, of sources that are known to be open. Under a `key` their counts are kept: most edits change none."""
+    """Return an OpenTasks for each source in which its user has open tasks, without first probing for empty sources.
+
+    If `key` is given, the counts are cached under it, since most edits change none of them.
+    """
     own = {source: cache(source.own_rows) for source in sources}
     count = partial(_count, [source for source in sources if source.has_rows], own)
     totals = _TOTALS.get(key, count, sources[0].shared("trail", dict)) if key else count()
@@ -155,14 +167,14 @@ def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = 
 
 
 def find_blocked(sources: list[TaskSource]) -> list[OpenTasks]:
-    """Return those of `sources` in which something waits for an account."""
+    """Return an OpenTasks for each source with rows that cannot proceed until an account is registered."""
     rows = {source: cache(source.blocked_rows) for group in open_by_module(sources).values() for source in group}
     totals = _count(list(rows), rows)
     return [OpenTasks(source, rows[source], totals[source.key]) for source in rows if totals.get(source.key)]
 
 
 def _count(sources: list[TaskSource], own: Mapping[TaskSource, Callable[[], QuerySet]]) -> dict[Hashable, int]:
-    """By the key of their source; one query."""
+    """Return a dict from each source's key to its number of rows, using one query."""
     total = Count("pk", distinct=True)
     parts = [own[one]().order_by().values(nth=Value(nth)).annotate(total=total) for nth, one in enumerate(sources)]
     if not parts:
@@ -173,7 +185,8 @@ def _count(sources: list[TaskSource], own: Mapping[TaskSource, Callable[[], Quer
 
 def _computed(source: TaskSource, rows: Callable[[], QuerySet], ahead: bool) -> OpenTasks:
     read = partial(_kept, source, "items", lambda: source.read(_with_arrival(source, rows())))
-    # Sources of one memo share them. They are of one group, so the first has told the home's memo what was read.
+    # Sources with the same `memo` share their items. They are in one group, so the first has already told the home
+    # page's cache what was read.
     items = source.shared(f"items of {source.memo}", read) if source.memo else read()
     if not (ahead and source.calendar):
         items = [item for item in items if source.is_pressing(item)]
@@ -189,12 +202,12 @@ def _kept[T](source: TaskSource, purpose: Hashable, read: Callable[[], T]) -> T:
 
 
 def offered(user: User, day: date) -> list[TaskSource]:
-    """The sources in which anything can wait for `user`."""
+    """Return the enabled task sources that can have tasks for the user."""
     return [source for source in sources_for(user, day) if source.is_on() and source.is_offered()]
 
 
 def dues(user: User, day: date) -> list[Due]:
-    """Everything that is open on `day` and has a date, in the order of the dates."""
+    """Return the user's calendar entries for everything that is open on `day`, sorted by date."""
     sources = [source for source in sources_for(user, day) if source.is_on() and source.is_in_calendar()]
     by_module = open_by_module(source for source in sources if not source.has_later_dates)
     groups = [*by_module.items(), *((source.code, [source]) for source in sources if source.has_later_dates)]
@@ -207,7 +220,7 @@ def dues(user: User, day: date) -> list[Due]:
 
 
 def cancelled_dues(user: User, day: date) -> list[Due]:
-    """Return the entries that a calendar file must take back."""
+    """Return the user's cancelled calendar entries, which a calendar file must mark as cancelled."""
     sources = [source for source in sources_for(user, day) if source.is_on() and source.is_in_calendar()]
     return [
         replace(due, is_cancelled=True, outside_title=f"（中止）{due.outside_title}")

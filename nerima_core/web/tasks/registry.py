@@ -19,7 +19,7 @@ _SOURCES: list[tuple[type[TaskSource], dict[str, Any]]] = []
 
 
 def register[Source: type[TaskSource]](source: Source, **options: Any) -> Source:
-    """A class decorator. Called with `options`, which replace attributes, it registers one class several times.
+    """Register a task source class. Use it as a decorator, or call it once per set of attribute overrides (`options`).
 
     Raises ImproperlyConfigured for a source that would silently be nobody's task, or be counted nowhere.
     """
@@ -36,20 +36,23 @@ def register[Source: type[TaskSource]](source: Source, **options: Any) -> Source
 
 @cache
 def _discover() -> None:
-    """On first use, so that a command that shows no tasks does not import them."""
+    """Import every app's `tasks` module. This waits until first use, so that commands that show no tasks skip it."""
     autodiscover_modules("tasks")
 
 
 def sources_for(user: User, day: date) -> list[TaskSource]:
-    """All sources, in their order."""
+    """Return an instance of every registered task source, bound to the user and the day and sorted by `order`."""
     _discover()
     shared: dict[Any, Any] = {}
     return sorted((source(user, day, shared, **options) for source, options in _SOURCES), key=lambda one: one.order)
 
 
 def open_rows(code: str, day: date) -> list[QuerySet]:
-    """For a 督促: what is open of each source with this code, whoever's task it is. Raises LookupError."""
-    municipality.current()  # a job has not read which modules are on
+    """Return a queryset of open rows for each task source with this code, whoever's tasks they are.
+
+    This is for chasing overdue work (督促). Raises LookupError for an unknown code.
+    """
+    municipality.current()  # a background job has not yet loaded which features are on
     sources = [source for source in sources_for(User(), day) if source.code == code]
     found = [source.rows() if source.is_on() else source.rows().none() for source in sources]
     if not found:

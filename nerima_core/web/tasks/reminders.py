@@ -1,4 +1,4 @@
-"""Sends each alert once to each user, who gets one notice for all of a kind (docs/tasks.md)."""
+"""Sends each task reminder once per user, combining the reminders of one kind into one notice (docs/tasks.md)."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator
@@ -22,39 +22,42 @@ from nerima_core.web.tasks.notices import read_done
 from nerima_core.web.tasks.snapshots import Snapshot
 from nerima_core.web.tasks.sources import TaskSource, row_of
 
-NAMED = 3  # tasks of one source that a notice names; it names every legal deadline
-_KEPT = timedelta(days=366)  # so that a task that is settled and opened again does not remind twice
+NAMED = 3  # the most tasks of one source that a notice lists; legal deadlines are all listed
+_KEPT = timedelta(days=366)  # so that a task that is completed and reopened is not reminded of twice
 _ONE_STEP = timedelta(minutes=1)  # a service may notify before it writes
 Wanted = Callable[[TaskSource], bool]
 
 
 def send_all(day: date) -> None:
-    """The night's round. What is urgent aside, a user gets one notice of a kind a day; the rest waits a day."""
+    """Run the nightly round of reminders over all task sources.
+
+    Unless something is urgent, a user gets one notice of each kind a day, and further reminders wait for the next day.
+    """
     send_hourly.forget()
     send_hourly(day)
 
 
 def send_deadlines(day: date, is_wanted: Wanted) -> int:
-    """Only of the deadlines of these sources. Returns of how many tasks somebody was reminded."""
-    municipality.current()  # a job has not read which modules are on
+    """Send deadline reminders for the sources that `is_wanted` accepts, and return how many tasks they covered."""
+    municipality.current()  # a background job has not yet loaded which features are on
     return len({alert.subject for alert in _Round(day, is_wanted).run() or ()})
 
 
 class _Hourly:
-    """A round that reads everything once a day, and afterwards the sources in which an open row is new or written."""
+    """A recurring reminder run that reads all its sources once a day, and later only those with new or changed rows."""
 
     def __init__(self, is_watched: Wanted, *, deadlines_only: bool = False) -> None:
         self.is_watched, self.is_round = is_watched, not deadlines_only
         self.forget()
 
     def forget(self) -> None:
-        """Have the next round read everything."""
+        """Discard the saved state, so that the next run reads every source."""
         self._seen: Snapshot | None = None
         self._unfinished: tuple[_Round, Snapshot] | None = None
 
     def __call__(self, day: date, gives_way: Callable[[], bool] = lambda: False) -> bool:
-        """False where `gives_way` has interrupted it; the next call goes on from there."""
-        municipality.current()  # a job has not read which modules are on
+        """Run one round of reminders. Return False if `gives_way` interrupted it; the next call then resumes it."""
+        municipality.current()  # a background job has not yet loaded which features are on
         unfinished, self._unfinished = self._unfinished, None
         its_round, rows = unfinished if unfinished and unfinished[0].day == day else self._next(day)
         if its_round.run(gives_way) is None:
@@ -79,7 +82,10 @@ send_legal = _Hourly(lambda source: source.is_legal, deadlines_only=True)
 
 
 class _Round:
-    """Collects the alerts user by user, and then sends them. With None for `is_wanted` it reads nobody."""
+    """One reminder run, which collects the alerts user by user and then sends them.
+
+    If `is_wanted` is None, no user is read.
+    """
 
     def __init__(
         self, day: date, is_wanted: Wanted | None, *, is_round: bool = False, is_complete: bool = False
@@ -90,7 +96,10 @@ class _Round:
         self.is_round = is_round
 
     def run(self, gives_way: Callable[[], bool] = lambda: False) -> list[Alert] | None:
-        """What was sent; None where it gave way. One user's fault does not keep the others' alerts back."""
+        """Collect and send the alerts, and return those sent; None if `gives_way` interrupted the run.
+
+        An error for one user does not hold back the other users' alerts.
+        """
         try:
             error_isolation.each(self._users(gives_way), self._collect)
         except Exception:
@@ -119,7 +128,10 @@ class _Round:
 
 
 class _Delivery:
-    """One user's alerts of a day. `is_complete`: these are all, so any other task is settled."""
+    """One user's alerts for a day, ready to send.
+
+    `is_complete` means that all sources were read, so any task without an alert here is finished.
+    """
 
     def __init__(self, user: User, day: date, *, is_round: bool) -> None:
         self.user, self.day, self.is_round = user, day, is_round
@@ -130,7 +142,10 @@ class _Delivery:
 
     @transaction.atomic
     def send(self) -> list[Alert]:
-        """Send what is not recorded, and record it. The user is locked, so two runs at once send nothing twice."""
+        """Send the alerts that are not yet recorded as sent, record them, and return those sent.
+
+        The user's row is locked, so that two concurrent runs send nothing twice.
+        """
         User.objects.select_for_update().get(pk=self.user.pk)
         fresh = self._fresh()
         reminded = {alert.subject for alert in fresh if alert.deadline}
@@ -158,13 +173,18 @@ class _Delivery:
         return dict(Reminder.objects.filter(user=self.user).values_list("key", "kept_until"))
 
     def _fresh(self) -> list[Alert]:
-        """Each once. A head who has the task too is reminded as its owner."""
+        """Return the alerts that are not yet recorded, without duplicates.
+
+        A department head who also has the task is reminded only as its owner.
+        """
         own = {alert.subject for alert in self.alerts if alert.deadline and not alert.is_for_head}
         alerts = [alert for alert in self.alerts if not (alert.is_for_head and alert.subject in own)]
         return list({min(alert.keys): alert for alert in alerts if alert.keys - self.recorded.keys()}.values())
 
     def _is_known(self, alert: Alert) -> bool:
-        """Whether the user did it, had a notice of it, or had it before an upgrade."""
+        """Return whether the alert is unnecessary: the user caused it, was already notified, or had it before an
+        upgrade.
+        """
         upgraded_on = self.recorded.get(Reminder.UPGRADE)
         if alert.deadline is None:
             return bool(upgraded_on) or self._was_notified(alert, self.yesterday) or self._wrote(row_of(alert.item))
@@ -172,11 +192,14 @@ class _Delivery:
             return False
         if alert.is_late:
             return alert.deadline < upgraded_on
-        # The earlier notice may have been about anything on that page, which is too little for the law's days.
+        # The earlier notice may have been about anything on that page, which is not enough for a legal deadline.
         return alert.kind is not AlertKind.LEGAL and self._was_notified(alert, alert.since)
 
     def _was_notified(self, alert: Alert, since: date) -> bool:
-        """A notice from before a row came back was about its last turn."""
+        """Return whether the user has had a notice linking to the task's page on or after `since`.
+
+        For a new-task alert, a notice from before the row came back to the user does not count.
+        """
         times = [self._notified[url] for url in (alert.task.url, alert.task.step_url) if url in self._notified]
         if alert.deadline is None and (arrived_at := getattr(alert.item, "arrived_at", None)):
             times = [time for time in times if time > arrived_at - _ONE_STEP]
@@ -184,12 +207,12 @@ class _Delivery:
 
     @cached_property
     def _notified(self) -> dict[str, datetime]:
-        """By URL, the time of the last notice."""
+        """A dict from URL to the time of the user's last notice that links to it."""
         notices = Notice.objects.filter(user=self.user, created_at__date__gte=self.day - _KEPT).exclude(url="")
         return dict(notices.order_by("pk").values_list("url", "created_at"))
 
     def _wrote(self, row: object) -> bool:
-        """Whether the last write to `row` is recent and the user's."""
+        """Return whether the user made the last write to `row`, and did so yesterday or later."""
         if not isinstance(row, TrackedModel):
             return False
         if (model := type(row)) not in self._writers:
@@ -207,13 +230,16 @@ class _Delivery:
 
 
 def _tasks(alerts: list[Alert]) -> list[tuple[str, Model]]:
-    """None where one has no row, since nothing would tell when that is done."""
+    """Return (source code, row) for each alert, or `[]` if any alert has no row.
+
+    Without a row, nothing could tell when that task is done.
+    """
     tasks = [(alert.source.code, row_of(alert.item)) for alert in alerts]
     return tasks if all(row for _, row in tasks) else []
 
 
 def _notice(kind: AlertKind, alerts: list[Alert]) -> tuple[str, str]:
-    """Its text and URL."""
+    """Return the text and the URL of the notice that combines the alerts."""
     if len(alerts) == 1:
         return f"{kind.value}：{alerts[0]}", alerts[0].task.step_url or alerts[0].task.url
     by_title: dict[str, list[Alert]] = defaultdict(list)
@@ -225,5 +251,5 @@ def _notice(kind: AlertKind, alerts: list[Alert]) -> tuple[str, str]:
         lines += [f"・{alert}" for alert in named]
         if more := len(its) - len(named):
             lines.append(f"・{title}　ほか{more:,}件")
-    # A head's home does not have the tasks of the staff.
+    # A department head's home page does not list the staff's tasks.
     return "\n".join(lines), alerts[0].task.url if alerts[0].is_for_head else reverse("home")

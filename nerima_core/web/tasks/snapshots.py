@@ -1,4 +1,4 @@
-"""What is open in the whole ward at one moment, so that a round of reminders can tell which sources have news."""
+"""Snapshots of the municipality's open tasks, from which a reminder run finds the sources that have changed."""
 
 from collections.abc import Callable, Hashable
 from datetime import date
@@ -12,11 +12,14 @@ from nerima_core.web.tasks import queries
 from nerima_core.web.tasks.registry import sources_for
 from nerima_core.web.tasks.sources import TaskSource
 
-_Rows = set[tuple[int, int]]  # each row's key, and that of its last write
+_Rows = set[tuple[int, int]]  # each row's primary key, and the id of its last history row
 
 
 class Snapshot(NamedTuple):
-    """`rows`: by the key of their source. `roles`: the role assignments, which say whose tasks they are."""
+    """The open rows of the task sources at one moment.
+
+    `rows` is keyed by source. `roles` contains the role assignments, which decide whose tasks they are.
+    """
 
     day: date
     rows: dict[Hashable, _Rows]
@@ -24,14 +27,16 @@ class Snapshot(NamedTuple):
 
     @classmethod
     def of(cls, day: date, is_wanted: Callable[[TaskSource], bool]) -> Snapshot:
-        """One query for each source in which anything waits."""
+        """Take a snapshot of the sources that `is_wanted` accepts, with one query for each that has open rows."""
         wanted = [one for one in sources_for(User(), day) if is_wanted(one) and one.is_on() and not one.is_live]
         found = [source for its in queries.open_by_module(wanted).values() for source in its]
         roles = _written(Assignment.objects.as_of(day).filter(in_service("user__")))
         return cls(day, {source.key: _written(source.rows()) for source in found}, roles)
 
     def changed_since(self, before: Snapshot) -> set[Hashable]:
-        """The sources that have a new or a changed row; all where somebody has a new role or has lost one."""
+        """Return the keys of the sources with a new or changed row, or of all sources if role
+        assignments have changed.
+        """
         if self.roles != before.roles:
             return set(self.rows)
         return {key for key, rows in self.rows.items() if rows - before.rows.get(key, set())}

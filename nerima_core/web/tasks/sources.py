@@ -1,4 +1,4 @@
-"""The declaration of one kind of thing that waits, and what the home and the calendar get from it."""
+"""The base class for declaring a kind of task, and the task and calendar entry objects that it produces."""
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -24,54 +24,63 @@ from nerima_core.web.tasks.keys import case_key_of
 from nerima_core.web.tasks.start_dates import first_written
 
 WEEK, MONTH = 7, 30
-MANY = 10  # more tasks of one kind are one row
-USERS_A_DAY = 1000  # whose tasks a process keeps at most
+MANY = 10  # more tasks of one kind than this share one row
+USERS_A_DAY = 1000  # the most users whose tasks a process caches
 RETURNED_FIRST: Sequence[Any] = [Case(When(return_reason="", then=1), default=0), "-pk"]
 
 
 class Priority(Enum):
-    """When a task is a row of the home. Until then it lies in a folded line."""
+    """When a task gets its own row on the home page. Until then it is part of a collapsed line."""
 
-    ORDINARY = auto()  # in the week of its day
-    PROMPT = auto()  # at once, as a legal duty is; with a deadline, in its last seven days
+    ORDINARY = auto()  # in the week of its due day
+    PROMPT = auto()  # at once, like a legal duty; with a deadline, in the last seven days
     REVIEW = auto()  # at once, because somebody waits for the user's review or approval
-    HOUSEKEEPING = auto()  # never, and it has no day
+    HOUSEKEEPING = auto()  # never; it has no due day
 
 
 @dataclass(frozen=True)
 class Task:
-    """One deed. Without a countdown it gets a target day, counted from `since` or else from `day`."""
+    """One thing that a user must do, as listed on the home page.
+
+    Without a countdown it gets a target day, counted from `since` or else from `day`.
+    """
 
     title: str
     url: str
     detail: str = ""
-    state: tuple[str, str] = ("", "")  # the code of its look, and its words
+    state: tuple[str, str] = ("", "")  # the state chip's style code and label
     day: date | None = None
     countdown: Countdown | None = None
     step_url: str = ""  # where its button leads, if not to `url`
-    button: str = ""  # if not that of its source
-    verb: str = ""  # likewise; it makes a row of a source that is only watched the user's task
+    button: str = ""  # overrides the source's button label
+    verb: str = ""  # overrides the source's verb; in a watch-only source, it makes the row the user's own task
     is_awaited: bool = False  # the next step is somebody else's
     since: date | None = None  # when the duty arose, if its source's `arose` does not say
-    target: date | None = None  # its target day, where that is given and not counted
-    key: str = ""  # by default of its source and its row. Two sources that name the same deed give the same key
-    case: str = ""  # the key of its case, if not by `case_field`. The tasks of one case are one row of the home
-    concerns_head: bool = False  # the head has it at once, although the staff have its source too
-    is_unattended: bool = False  # the office has it, because its 課 has no account
-    begins_on: date | None = None  # where the work begins well before its day: it is a row from this week on
-    priority: Priority | None = None  # if not that of its source
-    duty: str = ""  # the name of the legal duty that it is: once it is a row, no other task of its case hides it
-    is_undated: bool = False  # the law says 速やかに and names no day, so it gets no target day
+    target: date | None = None  # its target day, if that is given rather than computed
+    key: str = ""  # by default built from its source and row. Two sources that describe the same work use the same key
+    case: str = ""  # the key of its case; by default from `case_field`. One case's tasks share a row on the home page
+    concerns_head: bool = False  # the department head sees it at once, although the staff have this source too
+    is_unattended: bool = False  # the office has it because its section has no account
+    # for work that starts well before its due day: it gets its own row from this day's week on
+    begins_on: date | None = None
+    priority: Priority | None = None  # overrides the source's priority
+    duty: str = ""  # the name of the legal duty, if it is one: once it has a row, no other task of its case hides it
+    is_undated: bool = False  # the law says "promptly" (速やかに) and names no day, so it gets no target day
     is_guideline: bool = False  # its day is a guideline (目安) for a legal duty, and not a day that the law names
-    is_handed_over: bool = False  # a 照会 or its answer has reached the user: it is a row, whatever its day
-    not_before: date | None = None  # its target day is no earlier: the deadline of what must be done first
-    outside_title: str = ""  # for mail, where its row's harmless name says too little. It must have no typed text
-    approvals: Collection[str] = ()  # the keys of the tasks to approve the papers by which it is done
+    # a referral (照会) or its answer has reached the user: it gets its own row, whatever its day
+    is_handed_over: bool = False
+    not_before: date | None = None  # the earliest possible target day: the deadline of what must be done first
+    # the title for mail, if the row's harmless name says too little. It must contain no user input
+    outside_title: str = ""
+    approvals: Collection[str] = ()  # the keys of the tasks to approve the documents that complete it
 
 
 @dataclass(frozen=True)
 class Calendar:
-    """A source's category in the calendar. `actions`: who sees it there, if others than those whose task it is."""
+    """A task source's category in the calendar.
+
+    `actions` says who sees it there, if that differs from the users whose task it is.
+    """
 
     code: str
     label: str
@@ -81,7 +90,7 @@ class Calendar:
 
 @dataclass(frozen=True)
 class Due:
-    """An entry of the calendar: the last `day` for something, or the day of an event, which is never late."""
+    """A calendar entry: a deadline, or the day of an event, which is never overdue."""
 
     day: date
     category: Calendar
@@ -89,11 +98,11 @@ class Due:
     url: str
     departments: Sequence[str] = ()  # by their full names
     is_event: bool = False
-    part: str = ""  # tells several deadlines of one row apart, and stays when the row is edited
-    is_legal: bool = False  # as its source is
-    is_guideline: bool = False  # as of a task
-    outside_title: str = ""  # for mail and calendar files, without typed text; by default its row's harmless name
-    identity: str = ""  # names its subject in a calendar file, where `url` changes with each version
+    part: str = ""  # distinguishes several deadlines of one row, and stays the same when the row is edited
+    is_legal: bool = False  # copied from its source
+    is_guideline: bool = False  # the day is a guideline (目安), and not one that the law names
+    outside_title: str = ""  # for mail and calendar files, without user input; by default its row's harmless name
+    identity: str = ""  # identifies the entry in a calendar file, if `url` changes with each version
     starts_at: time | None = None
     ends_at: time | None = None
     place: str = ""
@@ -102,66 +111,68 @@ class Due:
 
     @property
     def department(self) -> str:
-        """所管課 in words."""
+        """The names of the responsible departments (所管課), joined into one string."""
         return "、".join(self.departments)
 
     def is_late(self, today: date) -> bool:
-        """Whether its day has passed."""
+        """Return whether the entry is a deadline that has passed. An event is never late."""
         return self.day < today and not self.is_event
 
 
 class TaskSource:
-    """One kind of thing that waits. An instance is bound to a user and a day, as a view is to a request."""
+    """The base class for a kind of task, which finds its open rows and turns them into tasks and calendar entries.
+
+    An instance is bound to a user and a day, as a view is to a request.
+    """
 
     code: str
     title: str
     verb = "内容を確認する"  # what the user does, as a sentence
     order: int  # among tasks that are equally urgent, the lowest comes first
-    queryset: QuerySet  # what is open, for whomever; override `rows` where that depends on the day
-    actions: tuple[str, ...]  # any of them settles it, so the permission table says whose task it is
-    counted_in: str | None  # the list of its cases; None where the next step is somebody else's
-    late_verb = late_button = ""  # of such a source: what the user does once the day has passed (督促)
+    queryset: QuerySet  # the open rows of all users; override `rows` if they depend on the day
+    actions: tuple[str, ...]  # any of these completes the task, so the permission table decides whose task it is
+    counted_in: str | None  # the list page of its cases; None if the next step is somebody else's
+    late_verb = late_button = ""  # if `counted_in` is None: what the user does once the day has passed (督促)
 
-    # For where the permission table also lets others help out: whose task it is, and whose it is not.
+    # If the permission table also lets others help out, these say whose task it is and whose it is not.
     roles: Collection[str] = ()
     except_roles: Collection[str] = ()
-    staff_roles: Collection[str] = (Role.CLERK,)  # to whom the head of their 課 leaves it
+    staff_roles: Collection[str] = (Role.CLERK,)  # the roles to which the department head leaves the task
 
     # Format strings over `row`. The calendar may use `{name}`. Mail and calendar files get `outside_name` instead.
     name, detail, calendar_name = "{row}", "", "{name}"
-    page = ""  # the route of the case's page, where the row has no URL of its own
-    due = ""  # the field of its day, which may lie across a relation
-    counts_down = True  # False: the day is no deadline
-    assumed_days = MONTH  # from its arrival to the target day (目安) of a task without a deadline
-    # When the duty arose: a date field of the row, or an expression. By default its day, or else what the trail says.
+    page = ""  # the URL name of the case's page, if the row has no URL of its own
+    due = ""  # the lookup of the task's date field, which may span a relation
+    counts_down = True  # False if that date is not a deadline
+    assumed_days = MONTH  # days from arrival to the target day (目安), for a task without a deadline
+    # When the duty arose: a date field of the row, or an expression. By default the task's day, or else a time from the
+    # audit trail.
     arose: str | BaseExpression | F = ""
-    has_further_steps = False  # a step usually leaves its case on the home, so the menu's count stays
-    is_last_step = False  # it follows every other task of its case
+    has_further_steps = False  # a step usually leaves its case on the home page, so the menu's count stays
+    is_last_step = False  # it is sorted after every other task of its case
     priority = Priority.ORDINARY
     button = ""  # by default its verb without する
-    form = ""  # the route of the form that settles it, if that is not on its page
-    list_url: Any = ""  # the list of all of them
-    is_legal = False  # its days are the law's: its rows come first, and the head is reminded too
-    head_action = ""  # of a source with legal deadlines or duties: the action by which the office's head sees its cases
+    form = ""  # the URL name of the form that completes the task, if that is not on its page
+    list_url: Any = ""  # the URL of the list of all these tasks
+    is_legal = False  # its deadlines are set by law: its rows come first, and the department head is reminded too
+    head_action = ""  # for legal deadlines or duties: the action through which the office's head sees its cases
     announces_arrival = True  # a new task notifies whoever has it
-    is_urgent = False  # at the next round, even if the day's notice of new tasks has gone out
+    is_urgent = False  # notify at the next run, even if the day's notice of new tasks has gone out
     calendar: Calendar | None = None
     has_later_dates = False  # `calendar_items` looks beyond `probe`, so the calendar always reads it
 
     related: Sequence[str] = ()  # for `select_related`
     ordering: Sequence[Any] = ()  # by default the nearest day first
-    case_field = "pk"  # the foreign key to the case, where the row is its part
-    can_return = False  # a row is sent back and forth, so it arrived when it was last written
-    is_live = False  # it reads the clock or files, so nothing of it is kept
-    is_computed = False  # `read` decides in Python what waits, and returns a list
-    has_rows = True  # False: `read` looks elsewhere, so it is always called
-    # Keep what is read in `history.result_cache` under this name, for all who have the same roles and departments.
-    # Only where the bench shows that the home needs it.
+    case_field = "pk"  # the foreign key to the case, if the row is a part of one
+    can_return = False  # a row is sent back and forth, so its last write counts as its arrival
+    is_live = False  # it reads the clock or files, so its results are never cached
+    is_computed = False  # `read` decides in Python what is open, and returns a list
+    has_rows = True  # False if `read` does not use the queryset, and so must always be called
+    # Cache what is read in `history.result_cache` under this name, shared by users with the same roles and departments.
+    # Set it only if the benchmark shows that the home page needs it.
     memo = ""
-    kept_with = ""  # the home keeps it with the sources of this name or app, if not with its own app's
-    is_standing_in = (
-        False  # of the copy that words the tasks of a 課 without an account (`web.tasks.fallback_assignees`)
-    )
+    kept_with = ""  # the home page caches it with the sources of this name or app, instead of its own app's
+    is_standing_in = False  # set on the copy that builds an unstaffed section's tasks (`web.tasks.fallback_assignees`)
 
     def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:
         self.user, self.day, self._shared, self.options = user, day, shared, options
@@ -176,43 +187,55 @@ class TaskSource:
 
     @property
     def memo_group(self) -> str:
-        """The name of the sources that the home keeps, and reads again, together."""
+        """The name of the group of sources that the home page caches and refreshes together."""
         return self.kept_with or self.app_label
 
     def rows(self) -> QuerySet:
-        """What is open on the day. Filters only: all sources' rows are asked for in one query."""
+        """Return the rows that are open on the source's day, for all users.
+
+        An override may only filter, because the rows of all sources are combined into one query.
+        """
         return self.queryset.all()
 
     def is_on(self) -> bool:
-        """Whether its module is."""
+        """Return whether the feature that this task source belongs to is switched on."""
         return not self.actions or any(map(features.is_on, self.actions))
 
     def is_offered(self) -> bool:
-        """Whether anything of this kind can wait for the user; no query."""
+        """Return whether the user's roles allow tasks of this kind at all. Runs no query."""
         held = self.user.roles_today
         fits = not (self.roles and held.isdisjoint(self.roles)) and held.isdisjoint(self.except_roles)
         return fits and self.may(self.actions)
 
     def own_rows(self) -> QuerySet:
-        """Those of `rows` that wait for the user."""
+        """Return the open rows that are this user's tasks."""
         return self.permitted(self.rows(), self.actions) if self.has_rows else self.rows()
 
     def probe(self) -> QuerySet:
-        """Rows without which nothing waits for anybody. Where `rows` is costly, simpler ones will do."""
+        """Return a queryset that is empty only if nobody has a task from this source.
+
+        Override it with a cheaper query if `rows` is costly.
+        """
         return self.rows()
 
     def probe_options(self) -> dict[str, Hashable]:
-        """Return the stored values that `probe` gets as attributes. It reads none, since it is kept for the day."""
+        """Return stored values that `probe` needs, which are set as attributes before it runs.
+
+        `probe` must not read them itself, since its queryset is cached for the day.
+        """
         return {}
 
     def read(self, rows: QuerySet) -> Any:
-        """`rows` in their order, with all that `task` and `dates` show."""
+        """Return `rows` in display order, with the related data that `task` and `dates` need."""
         by_day = [F(self.due).asc(nulls_last=True)] if self.due else []
         rows = rows.order_by(*self.ordering or [*by_day, "pk"])
         return rows.select_related(*self.related) if self.related else rows
 
     def arrival(self, model: type[TrackedModel]) -> BaseExpression | F | None:
-        """Return when a row became a task; `read` gets it as `arose_at`. A computed source has no default."""
+        """Return an expression for when a row became a task, which `read` gets as `arose_at`.
+
+        Return None if `arose` is not set and the source has `is_computed`, `can_return` or a non-null `due` field.
+        """
         if not isinstance(self.arose, str):
             return self.arose
         if self.arose:
@@ -225,23 +248,26 @@ class TaskSource:
         return first_written(model, *fields.keys() & {"status"})
 
     def is_pressing(self, item: Any) -> bool:
-        """Of a computed source: whether an item is a task already, or as yet only in the calendar."""
+        """Return whether a computed source's item is already a task, rather than only a calendar entry so far."""
         return True
 
     def tasks(self, items: list[Any]) -> list[Task]:
-        """The lines of the items that the home shows."""
+        """Return a Task for each of the items that the home page shows."""
         return [self.task(item) for item in items]
 
     def task(self, row: Any) -> Task:
-        """The line of one item."""
+        """Return the Task for one item."""
         return self.line(row)
 
     def countdown(self, deadline: date) -> Countdown:
-        """The days left of a line."""
+        """Return the countdown from the source's day to `deadline`."""
         return Countdown.to(deadline, self.day)
 
     def target_from(self, start: date, allowed: int) -> date:
-        """Return the last open day within the days allowed. It does not depend on today."""
+        """Return a task's target day: the last working day within `allowed` days of `start`, regardless of today.
+
+        Unless the source is urgent or `allowed` is 0, it is no earlier than the next working day.
+        """
         last = start + timedelta(days=allowed)
         target = Countdown.to(last, start).until or last
         if allowed and not self.is_urgent:  # what arrives on Friday evening is not late on Monday morning
@@ -249,35 +275,38 @@ class TaskSource:
         return target
 
     def is_in_calendar(self) -> bool:
-        """Whether the user's calendar has this source; no query."""
+        """Return whether this source appears in the user's calendar. Runs no query."""
         if self.calendar is None:
             return False
         return self.may(self.calendar.actions) if self.calendar.actions else self.is_offered()
 
     def calendar_items(self) -> Any:
-        """The items whose `dates` it has."""
+        """Return the items whose dates appear in the user's calendar."""
         actions = self.calendar and self.calendar.actions
         return self.read(self.permitted(self.rows(), actions) if actions else self.own_rows())
 
     def cancelled_items(self) -> Iterable[Model]:
-        """Return the items that were called off, whose `dates` an earlier calendar file may have had."""
+        """Return the cancelled items, whose dates an earlier calendar file may have contained."""
         return ()
 
     def dates(self, row: Any) -> Iterator[Due]:
-        """The calendar's entries for one item."""
+        """Yield the calendar entries for one item."""
         return self.entry(row)
 
     def department_of(self, item: Any) -> str:
-        """The full name by which many tasks are grouped; empty without one."""
+        """Return the full name of the item's department, by which long task lists are grouped; "" if it has none."""
         row = row_of(item)
         return str(getattr(row, "owner", None) or getattr(row or item, "department", None) or "")
 
     def can_be_blocked(self) -> bool:
-        """Return whether a row can wait for an account. The user is one of the office; no query."""
+        """Return whether the user, as privacy office staff, may have rows that are blocked by a missing account.
+
+        Runs no query.
+        """
         return False
 
     def blocked_rows(self) -> QuerySet:
-        """Return the rows that nobody can move until the administrator has registered an account."""
+        """Return the rows that cannot proceed until the administrator has registered an account."""
         return self.rows().none()
 
     def acting_department(self, row: Any) -> Department | None:
@@ -293,21 +322,24 @@ class TaskSource:
         return Role.HEAD
 
     def for_reminders(self) -> TaskSource | None:
-        """The source of whose tasks the user is reminded. What is live notifies by itself."""
+        """Return the source from which the user's reminders are built, or None if there are to be none.
+
+        A live source (`is_live`) sends its own notifications.
+        """
         return self if self.is_on() and self.is_offered() and not self.is_live else None
 
     def reminder_days(self, item: Any) -> Sequence[int]:
-        """How many days before a deadline its reminders come."""
+        """Return the numbers of days before a deadline on which reminders are sent."""
         return [WEEK]
 
     def reminded_url(self, task: Task) -> str:
-        """Return the URL under which its reminders are recorded. Under a new one they would be sent again."""
+        """Return the URL under which the task's reminders are recorded. If it changes, they are sent again."""
         return task.url
 
     def outside_name(self, item: Any) -> str:
-        """Return what mail and calendar files call `item`: its row's harmless name, or nothing if it has none.
+        """Return the item's name for mail and calendar files: its row's harmless name, or "" if it has none.
 
-        They never get a task's title or detail, which may contain what somebody typed.
+        These never get a task's title or detail, which may contain user input.
         """
         return self.harmless_names.of(row_of(item))
 
@@ -316,14 +348,14 @@ class TaskSource:
         return HarmlessNames()
 
     def outside_dates(self, item: Any) -> Iterator[Due]:
-        """Yield the `dates` of `item`, each with an `outside_title`."""
+        """Yield the item's calendar entries, each with an `outside_title` that is safe for mail and calendar files."""
         for due in self.dates(item):
             yield replace(due, outside_title=due.outside_title or self.outside_name(item))
 
-    # For the declarations to call.
+    # Helpers for subclasses
 
     def line(self, row: Any, **fields: Any) -> Task:
-        """The declared task of `row`, but for `fields`."""
+        """Build the row's Task from the source's declared attributes. `fields` overrides the Task's values."""
         day = fields.setdefault("day", self.day_of(row))
         fields.setdefault("countdown", self.countdown(day) if day and self.counts_down else None)
         fields.setdefault("detail", self.detail.format(row=row))
@@ -334,7 +366,11 @@ class TaskSource:
         return Task(self.name.format(row=row), self.url_of(row), **fields)
 
     def owed_by(self, department: int | None, task: Task, late_verb: str) -> Task:
-        """`task` for that department. Office and auditor only wait for it, and remind it once it is late."""
+        """Adapt a task that `department` must do to the viewing user.
+
+        Office staff and auditors outside that department only wait for it, and get `late_verb` as their task once it is
+        late. Everybody else gets the task unchanged.
+        """
         oversees = self.user.roles_today & {Role.OFFICE, Role.AUDITOR}
         if not oversees or self.is_standing_in or department in {None, *self.user.department_ids_today}:
             return task
@@ -342,7 +378,10 @@ class TaskSource:
         return replace(task, verb=late_verb, button="状況を確認", step_url="", is_awaited=not is_late)
 
     def entry(self, row: Any, **fields: Any) -> Iterator[Due]:
-        """The declared calendar entry of `row`, but for `fields`; none without a day."""
+        """Yield the row's calendar entry, built from the source's declared attributes; nothing if it has no day.
+
+        `fields` overrides the entry's values.
+        """
         if fields.setdefault("day", self.day_of(row)) and self.calendar:
             fields.setdefault("title", self.calendar_name.format(row=row, name=self.name.format(row=row)))
             if "outside_title" not in fields and "{row" not in self.calendar_name and (name := self.outside_name(row)):
@@ -356,26 +395,29 @@ class TaskSource:
         return f"{code or self.code}:{case_key_of(row)}"
 
     def url_of(self, row: Any) -> str:
-        """The page of its case."""
+        """Return the URL of the page of the row's case."""
         return (
             reverse(self.page, args=[row.serializable_value(self.case_field)]) if self.page else row.get_absolute_url()
         )
 
     def day_of(self, row: Any) -> date | None:
-        """The value of `due`."""
+        """Return the row's date from the field that `due` names, or None if the source has no such field."""
         return attrgetter(self.due.replace("__", "."))(row) if self.due else None
 
     def may(self, actions: Sequence[str]) -> bool:
-        """Whether the user has any of `actions` at all."""
+        """Return whether the user is permitted any of `actions`, regardless of the row."""
         return any(rules.may(self.user, action) for action in actions)
 
     def permitted(self, rows: QuerySet, actions: Sequence[str]) -> QuerySet:
-        """Those of `rows` on which the user may do any of `actions`."""
+        """Return the rows on which the user may take any of `actions`."""
         held = [action for action in actions if rules.may(self.user, action)]
         return reduce(or_, (rules.permitted(rows, self.user, action) for action in held))
 
     def shared[T](self, key: str, read: Callable[[], T]) -> T:
-        """What one module's sources need, read once for a page. Not inside `memo`, which would not see it change."""
+        """Return the result of `read`, computed once per page and shared under `key` by all task sources.
+
+        Do not call it inside a read that `memo` caches, because that cache would not notice the value changing.
+        """
         if key not in self._shared:
             self._shared[key] = read()
         found: T = self._shared[key]
@@ -383,13 +425,16 @@ class TaskSource:
 
 
 class Drafts(TaskSource):
-    """A department's drafts. Those that were returned come first, and say what to correct."""
+    """A task source for a department's drafts. Returned drafts come first, and show the reason for the return."""
 
     button, assumed_days, ordering, can_return = "編集", 90, RETURNED_FIRST, True
-    announces_arrival = False  # a colleague's draft is no news, and a return is an outcome
+    announces_arrival = False  # a colleague's draft needs no notice, and a return is announced as an outcome
 
     def own_rows(self) -> QuerySet:
-        """The office may submit the drafts of others, but they do not wait for it."""
+        """Return only the drafts of the user's own departments.
+
+        The office may submit other departments' drafts, but those are not its tasks.
+        """
         return super().own_rows().filter(self.queryset.model.owned_by(self.user.department_ids_today))
 
     def read(self, rows: QuerySet) -> Any:
@@ -407,19 +452,22 @@ class Drafts(TaskSource):
 
 
 def row_of(item: Any) -> Any:
-    """The stored row that a source's item is or begins with; else None."""
+    """Return the model instance that a task source's item is, or that a tuple item starts with; else None."""
     first = item[0] if isinstance(item, tuple) else item
     return first if isinstance(first, Model) else None
 
 
 def prefetch_departments(items: Iterable[Any]) -> None:
-    """Read what `department_of` needs for one source's items. Only many tasks need it, so no source has to join it."""
+    """Prefetch the departments that `department_of` reads, for one source's items.
+
+    Only long task lists need them, so the sources do not have to join them.
+    """
     rows = [row for row in map(row_of, items) if row]
     if rows and any(field.name == "department" and field.is_relation for field in rows[0]._meta.fields):
         prefetch_related_objects(rows, "department__parent")
 
 
 def department_names(row: Any) -> list[str]:
-    """The full name of the row's department, if it has one."""
+    """Return a list with the full name of the row's department, or `[]` if it has none."""
     department = getattr(row, "department", None)
     return [department.full_name] if department else []

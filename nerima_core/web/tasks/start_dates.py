@@ -11,13 +11,16 @@ from nerima_core.history.models import TrackedModel
 
 @cache
 def first_written(model: type[TrackedModel], *same: str) -> Subquery:
-    """Return when the row first had its present values in the fields `same`; without any, when it was created."""
+    """Return a subquery for when a row first had its current values in the fields `same`.
+
+    Without any fields, it gives the time when the row was created.
+    """
     trail = model.history.filter(id=OuterRef("pk"), **{name: OuterRef(name) for name in same})
     return first_of(trail)
 
 
 def first_of(trail: QuerySet) -> Subquery:
-    """Return the time of the first of these history rows."""
+    """Return a subquery for the time of the earliest history row in `trail`."""
     return Subquery(trail.order_by("history_id").values("history_date")[:1])
 
 
@@ -37,5 +40,5 @@ def local_day(moment: date | None) -> date | None:
 
 
 def latest(*moments: date | None) -> date | None:
-    """Return the day of the last of those moments that are known."""
+    """Return the latest local date among the dates and datetimes that are not None; None if there are none."""
     return max(filter(None, map(local_day, moments)), default=None)

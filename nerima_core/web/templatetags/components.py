@@ -26,15 +26,16 @@ from nerima_core.web.templatetags.tokens import csrf_token, inline_route
 register = template.Library()
 
 _FINAL = "この操作は取り消せません。"
-RELATED_PANELS: list[Callable[[User, object], str]] = []  # higher apps add theirs while they start
+RELATED_PANELS: list[Callable[[User, object], str]] = []  # higher apps append theirs at startup
 
 
 @register.simple_tag(takes_context=True)
 def action_link(context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "") -> str:
-    """`{% action_link "edit_training" training "編集" icon="pen" %}`: a link for whom the permission table allows it.
+    """Render a link to the action's page, only if the user is permitted that action.
 
-    Between the action and the label stand the route's arguments; a row stands for its key, and is what the table is
-    asked about. Where the view has asked for all actions of the page in one query, its answer `may` holds instead.
+    Usage: `{% action_link "edit_training" training "編集" icon="pen" %}`. The route's arguments come between the action
+    and the label. A model instance stands for its primary key, and the permission is checked on it. If the view has put
+    the permitted actions in the context as `may`, that is used instead of a query.
     `about` tells screen readers which of several rows is meant.
     """
     url = _permitted_url(context, action, rest[:-1])
@@ -45,9 +46,10 @@ def action_link(context: Context, action: str, *rest: Any, icon: str = "", css: 
 def action_button(
     context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "", opens: bool = False
 ) -> str:
-    """`{% action_button "settle_audit" audit "確定する" css="btn-p" %}`: as `action_link`, but it sends a POST.
+    """Render a button that POSTs to the action's URL, only if the user is permitted that action.
 
-    `opens`: the POST only opens the step's form, so it is for that page to say whether the step is final.
+    Usage: `{% action_button "settle_audit" audit "確定する" css="btn-p" %}`, with the arguments of `action_link`.
+    Set `opens` if the POST only opens the step's form, whose page then says whether the step is irreversible.
     """
     url = _permitted_url(context, action, rest[:-1])
     return url and _post_form(context, url, _label(rest[-1], icon, about), css, "" if opens else final_mark(action))
@@ -55,13 +57,16 @@ def action_button(
 
 @register.simple_tag(takes_context=True)
 def post_button(context: Context, action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "") -> str:
-    """As `action_button`, under a condition of the template's own."""
+    """Render a button that POSTs to the action's URL, without a permission check.
+
+    The template decides when to show it.
+    """
     return _post_form(context, _url(action, rest[:-1]), _label(rest[-1], icon, about), css, final_mark(action))
 
 
 @register.simple_tag
 def link_button(action: str, *rest: Any, icon: str = "", css: str = "btn-n", about: Any = "") -> str:
-    """As `action_link`, for everybody who sees the page, or under a condition of the template's own."""
+    """Render a button-styled link to the action's page, without a permission check."""
     return format_html(
         '<a class="btn {}" href="{}">{}</a>', css, _url(action, rest[:-1]), _label(rest[-1], icon, about)
     )
@@ -69,9 +74,10 @@ def link_button(action: str, *rest: Any, icon: str = "", css: str = "btn-n", abo
 
 @register.simple_block_tag(takes_context=True)
 def notice_for(context: Context, content: SafeString, action: str, row: Any = None) -> str:
-    """`{% notice_for "edit_statement" row %}…{% endnotice_for %}`: hidden from a department that cannot act on it.
+    """Render the block's content, unless the user has only department roles and may not take the action.
 
-    Auditors and the other ward-wide roles still read it.
+    Usage: `{% notice_for "edit_statement" row %}…{% endnotice_for %}`. Auditors and the other municipality-wide roles
+    always see it.
     """
     user = context["user"]
     if not content.strip() or user.roles_today - {Role.CLERK, Role.HEAD}:
@@ -107,7 +113,10 @@ def _post_form(context: Context, url: str, label: SafeString, css: str, mark: st
 
 @register.simple_tag
 def label_field(form: BaseForm | None) -> str:
-    """`{% label_field form %}`: lets a page show what was typed after this form is gone (common.sent_texts)."""
+    """Render a hidden input with the form's field labels: `{% label_field form %}`.
+
+    It lets a page show the submitted input after the form itself is gone (common.submitted_input).
+    """
     field = '<input type="hidden" name="{}" value="{}">'
     return format_html(field, submitted_input.FIELD, submitted_input.labels_of(form)) if form else ""
 
@@ -121,7 +130,10 @@ def _action_of(url: str) -> str:
 
 @register.simple_tag(takes_context=True)
 def final_note(context: Context, action: str = "") -> str:
-    """`{% final_note %}`: that the page's step, or `action`, cannot be undone, and why; else its rule's caution."""
+    """Render a warning that the page's step, or `action`, cannot be undone, and why: `{% final_note %}`.
+
+    For a step that can be undone, render its rule's caution, if any.
+    """
     route = inline_route(context)
     match = route.match if route else getattr(context.get("request"), "resolver_match", None)
     rule = rules.RULES.get(action or (match and match.url_name) or "")
@@ -132,7 +144,10 @@ def final_note(context: Context, action: str = "") -> str:
 
 @register.simple_tag
 def final_mark(action: str) -> str:
-    """`{% final_mark "cancel_job" %}`: the same in short, behind a button that acts at once."""
+    """Render a short "cannot be undone" mark after a one-click button, or "" if the action can be undone.
+
+    Usage: `{% final_mark "cancel_job" %}`.
+    """
     reason = _why_final(action)
     mark = ' <span class="warnline" title="{0}">取り消せません<span class="vh">。{0}</span></span>'
     return reason and format_html(mark, reason)
@@ -144,7 +159,10 @@ def _why_final(action: str) -> str:
 
 @register.filter
 def final_words(button: Button | None) -> str:
-    """Of a step's one-click button; a link leaves it to the page that it opens."""
+    """Return the "cannot be undone" warning for a step's one-click button, or "" if none applies.
+
+    A link gets none, because the page that it opens shows the warning.
+    """
     if button is None or not button.post or button.only_asks:
         return ""
     reason = _why_final(_action_of(button.url))
@@ -153,26 +171,31 @@ def final_words(button: Button | None) -> str:
 
 @register.inclusion_tag("ui/_crumbs.html")
 def breadcrumbs(steps: Sequence[str], here: str) -> dict[str, Any]:
-    """`{% breadcrumbs view.get_breadcrumbs heading %}`: as the tag `crumbs`, with the steps in a list."""
+    """Render breadcrumbs from a list of alternating labels and URLs: `{% breadcrumbs
+    view.get_breadcrumbs heading %}`.
+    """
     return ui.crumbs(*steps, here)
 
 
 @register.simple_block_tag
 def panel(content: str, key: str, heading: Any, css: str = "") -> SafeString:
-    """`{% panel "answers" "回答" %}…{% endpanel %}`: a section under its heading, whose id is `key`."""
+    """Render a section under a heading whose id is `key`: `{% panel "answers" "回答" %}…{% endpanel %}`."""
     section = '<section class="{}" aria-labelledby="{}"><header><h2 id="{}">{}</h2></header>{}</section>'
     return format_html(section, f"panel {css}".strip(), key, key, heading, content)
 
 
 @register.simple_tag(takes_context=True)
 def related_panels(context: Context, subject: object) -> SafeString:
-    """`{% related_panels partner %}`: what higher apps hold about a row, as far as the user may see it."""
+    """Render the panels in which higher apps show their data about a row, as far as the user may see it.
+
+    Usage: `{% related_panels partner %}`.
+    """
     return format_html_join("", "{}", ((one(context["user"], subject),) for one in RELATED_PANELS))
 
 
 @register.inclusion_tag("web/_steps.html", takes_context=True)
 def steps(context: Context, listed: Sequence[Step], heading: str, key: str = "steps") -> dict[str, Any]:
-    """`{% steps steps "対応の手順" %}`: the steps of a case, with the next one as the primary button."""
+    """Render a case's steps, with the next one as the primary button: `{% steps steps "対応の手順" %}`."""
     finished, remaining = step_rows.arrange(listed)
     done = [row.step for row in finished if row.step.done]
     return {
@@ -189,7 +212,10 @@ def steps(context: Context, listed: Sequence[Step], heading: str, key: str = "st
 
 @register.simple_block_tag
 def more_actions(content: str, label: str = "その他の操作") -> SafeString:
-    """`{% more_actions %}{% action_link … %}{% endmore_actions %}`: rare actions in a menu; nothing without any."""
+    """Wrap rarely used actions in a drop-down menu, or render nothing if there are none.
+
+    Usage: `{% more_actions %}{% action_link … %}{% endmore_actions %}`.
+    """
     if not content.strip():
         return SafeString()
     return format_html(
@@ -203,7 +229,7 @@ def more_actions(content: str, label: str = "その他の操作") -> SafeString:
 
 @register.simple_block_tag
 def about(content: str) -> SafeString:
-    """`{% about %}<p>…</p>{% endabout %}`: a list's explanation, folded beside its heading."""
+    """Render a list's explanation, collapsed beside its heading: `{% about %}<p>…</p>{% endabout %}`."""
     return format_html(
         '<details class="menu about" data-menu><summary>{}説明</summary><div class="menu-box">{}</div></details>',
         ui.icon("info"),
@@ -213,7 +239,10 @@ def about(content: str) -> SafeString:
 
 @register.simple_block_tag
 def table(content: str, caption: Any, *headings: str) -> SafeString:
-    """`{% table "回答の一覧" "課" "件数|r" %}<tr>…</tr>{% endtable %}`; behind a bar stand a heading's classes."""
+    """Render a table around the block's rows: `{% table "回答の一覧" "課" "件数|r" %}<tr>…</tr>{% endtable %}`.
+
+    A heading's CSS classes follow a "|".
+    """
     parts = (heading.partition("|") for heading in headings)
     cells = ((format_html(' class="{}"', css) if css else "", label) for label, _, css in parts)
     return format_html(
@@ -227,13 +256,16 @@ def table(content: str, caption: Any, *headings: str) -> SafeString:
 
 @register.simple_tag
 def term(label: str, value: Any) -> SafeString:
-    """`{% term "実施日" audit.held_on|wareki %}`: one entry of a <dl>."""
+    """Render one <dt> and <dd> pair: `{% term "実施日" audit.held_on|wareki %}`."""
     return format_html("<dt>{}</dt><dd>{}</dd>", label, value)
 
 
 @register.filter
 def fitting(filters: Iterable[dict[str, Any]]) -> dict[str, list[dict[str, Any]]]:
-    """`list.filters|fitting`: those that fit beside a list's heading or are switched on, and the rest."""
+    """Split filter chips into "first" (active, or fitting beside the list's heading) and "more" (the rest).
+
+    Usage: `list.filters|fitting`.
+    """
     parts: dict[str, list[dict[str, Any]]] = {"first": [], "more": []}
     room = 24  # characters, in a window of 1366 px
     for one in filters:
@@ -244,7 +276,10 @@ def fitting(filters: Iterable[dict[str, Any]]) -> dict[str, list[dict[str, Any]]
 
 @register.simple_tag
 def options(choices: Iterable[tuple[Any, Any, bool]]) -> SafeString:
-    """`{% options select.options %}`: without a template loop, because a ward has hundreds of departments."""
+    """Render an <option> for each (value, label, selected): `{% options select.options %}`.
+
+    A template loop would be slow, because a municipality has hundreds of departments.
+    """
     option = '<option value="{}"{}>{}</option>'.format
     drawn = (option(escape(str(value)), " selected" * chosen, escape(str(label))) for value, label, chosen in choices)
     return SafeString("".join(drawn))
@@ -252,13 +287,16 @@ def options(choices: Iterable[tuple[Any, Any, bool]]) -> SafeString:
 
 @register.simple_tag
 def link_items(links: Iterable[tuple[Any, str]]) -> SafeString:
-    """`{% link_items links %}`: an <li> for each label and URL; without a loop, which costs every list time."""
+    """Render an <li> with a link for each (label, URL): `{% link_items links %}`.
+
+    A template loop would slow down every list.
+    """
     return SafeString("".join(f'<li><a href="{escape(url)}">{escape(str(label))}</a></li>' for label, url in links))
 
 
 @register.simple_tag(takes_context=True)
 def headings(context: Context, columns: Iterable[Column]) -> SafeString:
-    """`{% headings columns %}`: the <th>s of a list, each with the link that sorts by it."""
+    """Render a list's <th> cells, with their sort links: `{% headings columns %}`."""
     facets = (context.get("list") or {}).get("facets") or {}
     links = ((column, facets.get("sorts", {}).get(column.name, ("", ""))) for column in columns)
     drawn = (column.heading_cell(url, direction if facets.get("order") else None) for column, (url, direction) in links)
@@ -267,7 +305,9 @@ def headings(context: Context, columns: Iterable[Column]) -> SafeString:
 
 @register.simple_tag
 def pick_row(columns: Sequence[Column], row: Any) -> SafeString:
-    """`{% pick_row columns row %}`: the cell with the box that chooses a row, named by its main column."""
+    """Render the cell with the checkbox that selects a row, labelled by its main column: `{% pick_row
+    columns row %}`.
+    """
     return ui.pick(row.pk, _main(columns).text(row))
 
 
@@ -277,6 +317,6 @@ def _main(columns: Sequence[Column]) -> Column:
 
 @register.simple_tag
 def cells(columns: Sequence[Column], row: Any) -> SafeString:
-    """`{% cells columns row %}`: the cells of one row of a list."""
+    """Render the cells of one row of a list: `{% cells columns row %}`."""
     main = _main(columns)
     return mark_safe("".join([column.cell(row, is_main=column is main) for column in columns]))  # noqa: S308  as above

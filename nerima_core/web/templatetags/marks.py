@@ -1,4 +1,4 @@
-"""The words that differ between two texts. Load with `{% load marks %}`."""
+"""Template tags that highlight the words that differ between two texts. Load with `{% load marks %}`."""
 
 from itertools import groupby
 
@@ -17,19 +17,25 @@ _GONE = "<del>{}</del>"
 
 @register.simple_tag
 def marked_cells(before: str, after: str) -> SafeString:
-    """`{% marked_cells one.before one.after %}`: two cells, with the words that went struck out, the new underlined."""
+    """Render two table cells: the old text with removed words struck out, and the new with added words underlined.
+
+    Usage: `{% marked_cells one.before one.after %}`.
+    """
     new = _marked(runs(str(after), str(before)), '<b class="chg">{}</b>')
     return format_html("<td>{}</td><td>{}</td>", former_text(before, after), new)
 
 
 @register.simple_tag
 def former_text(before: str, after: str) -> SafeString:
-    """Return `before` with the words that went struck out."""
+    """Render `before` as HTML, with the words that are missing from `after` struck out."""
     return _marked(runs(str(before), str(after)), _GONE)
 
 
 def _marked(pieces: list[Run], mark: str) -> SafeString:
-    """A long run of unchanged lines is cut to its last, which often heads the next."""
+    """Render the pieces as HTML, wrapping the changed ones in the format string `mark`.
+
+    A long run of unchanged lines is cut down to its last line, which is often the heading of what follows.
+    """
     if not pieces:
         return SafeString('<span class="muted">空欄</span>')
     shown = []

@@ -1,4 +1,4 @@
-"""A builtin of every template, so that no POST form can forget its page token (`history.page_tokens`)."""
+"""Overrides `{% csrf_token %}` in every template, so that no POST form lacks its page token (`history.page_tokens`)."""
 
 from django import template
 from django.template import Context
@@ -14,9 +14,9 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def csrf_token(context: Context, url: str = "") -> str:
-    """`{% csrf_token %}`: Django's field, and the page token behind it.
+    """Render Django's CSRF field, followed by a hidden field with the page token.
 
-    `url`: where the form posts, if that is another page's action of `organization.permissions.version_checked_actions`.
+    Pass `url` if the form posts to another page's action in `organization.permissions.version_checked_actions`.
     """
     field: str = CsrfTokenNode().render(context)
     request = getattr(context, "request", None) or context.get("request")
@@ -29,5 +29,7 @@ def csrf_token(context: Context, url: str = "") -> str:
 
 
 def inline_route(context: Context) -> Route | None:
-    """Return the route of a form that stands inside another page (dispatches.desk)."""
+    """Return the route of the form being rendered if it is embedded in a case page
+    (dispatches.case_page), else None.
+    """
     return context.get("route") if context.get("inline") else None

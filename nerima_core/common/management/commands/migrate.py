@@ -1,6 +1,6 @@
-"""表の更新: Django's `migrate`, but one at a time.
+"""Django's `migrate` command with a lock, so that only one runs at a time.
 
-Django reads which migrations are missing and then applies them; a second one beside it would apply them again.
+Django first reads which migrations are missing and then applies them, so a concurrent run would apply them twice.
 """
 
 import gc
@@ -19,17 +19,17 @@ from nerima_core.common.initial_schema import create_initial_schema
 from nerima_core.common.locks import advisory_lock, file_lock
 
 _SPECIAL_RUNS = ("app_label", "fake", "fake_initial", "plan", "check_unapplied", "prune")
-_LOCK = 4_207_135_902  # any number that no other advisory lock of the database has
-_COLLECT_EVERY = 5  # migrations; after each one, the search for garbage would take a third of an upgrade's time
+_LOCK = 4_207_135_902  # arbitrary, but different from every other advisory lock in the database
+_COLLECT_EVERY = 5  # migrations; collecting garbage after each one would take a third of an upgrade's time
 
 
 class Command(migrate.Command):
-    """As the command of that name of Django, in whose place it stands."""
+    """Replaces Django's `migrate`, adding a lock, progress reports and a fast path for an empty database."""
 
-    stealth_options = ("progress",)  # a function that is given a line as each migration begins
+    stealth_options = ("progress",)  # a callback that receives a line of text as each migration begins
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Wait until nobody else migrates this database, then look what is missing."""
+        """Wait until no other process is migrating this database, then apply the missing migrations."""
         with _alone(connections[options["database"]]):
             if not any(options[name] for name in _SPECIAL_RUNS):
                 created = create_initial_schema(connections[options["database"]])
@@ -46,12 +46,12 @@ class Command(migrate.Command):
         self._plan = [migration for migration, _ in plan]
 
     def migration_progress_callback(self, action: str, migration: Migration | None = None, fake: bool = False) -> None:
-        """Report progress, and free the model classes that Django rendered for the migrations before."""
+        """Report progress, and periodically free the model classes that Django rendered for earlier migrations."""
         super().migration_progress_callback(action, migration, fake)
         if action == "apply_start" and migration and not fake:
             number = self._plan.index(migration) + 1
             if number % _COLLECT_EVERY == 0:
-                gc.collect()  # they refer to each other, and `manage` looks for cycles too seldom for so many
+                gc.collect()  # the classes form cycles, and `manage` collects those too rarely for so many
             if self._progress:
                 self._progress(f"{number}/{len(self._plan)} {migration}")
 

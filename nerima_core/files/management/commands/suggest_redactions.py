@@ -1,4 +1,4 @@
-"""墨塗りの候補 for files, without a case (docs/suggest-redactions.md)."""
+"""The command that suggests redactions (墨塗りの候補) for files, without a case (docs/suggest-redactions.md)."""
 
 import json
 from argparse import ArgumentParser
@@ -23,19 +23,24 @@ _PARTIES = {"requester", "staff", "office", "third_parties"}
 
 
 class Command(ProjectCommand):
-    """What could not be read is said on stderr. Exit code 2: a file is refused, and nothing is printed."""
+    """Prints redaction suggestions for the given files, and reports unreadable pages on stderr.
+
+    If a file is rejected, it prints no suggestions and exits with code 2.
+    """
 
     help = "PDF・JPEG・TIFFから、墨塗りの候補（氏名、住所、電話番号など）を出力します。"
     requires_system_checks = [*ProjectCommand.requires_system_checks, checks.TAG]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The files of one case, and what is known of its parties."""
         parser.add_argument("files", nargs="+", type=Path, metavar="FILE", help="原本")
         parser.add_argument("--case", type=Path, help="請求者、職員、第三者の氏名などを記載したJSONファイル")
         parser.add_argument("--format", choices=["text", "json"], default="text", help="出力形式（初期値: text）")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """One entry for each line of a suggestion; boxes in points from the top left."""
+        """Print the redaction suggestions as text or JSON, with one entry for each line that a suggestion covers.
+
+        Boxes are in points from the top left.
+        """
         paths: list[Path] = list(dict.fromkeys(options["files"]))
         if len({path.name for path in paths}) < len(paths):
             raise CommandError(
@@ -88,7 +93,7 @@ def _known(path: Path) -> Known:
 
 
 def _strings(value: object) -> list[str]:
-    """All texts in it, however they are nested."""
+    """Return all the strings in a JSON value, however deeply they are nested."""
     if isinstance(value, dict | list):
         return [text for part in (value.values() if isinstance(value, dict) else value) for text in _strings(part)]
     return [value] if isinstance(value, str) else []

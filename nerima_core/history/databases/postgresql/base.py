@@ -1,4 +1,4 @@
-"""PostgreSQL, as Django speaks to it, with the chain of the trail."""
+"""Django's PostgreSQL backend, extended to sign the audit trail before each commit."""
 
 from django.db.backends.postgresql import base
 
@@ -6,11 +6,11 @@ from nerima_core.history.databases.commit_hooks import LinkingWrapper
 
 
 class DatabaseWrapper(LinkingWrapper, base.DatabaseWrapper):
-    """Django's own, and what LinkingWrapper adds."""
+    """Django's PostgreSQL wrapper, extended to sign new history rows before each commit."""
 
     @property
     def is_read_only(self) -> bool:
-        """Whether this server takes no writes now: a standby, or one that was told so. Nothing is asked for it."""
+        """Whether the connected server is a standby or is set to read-only. Takes no query."""
         if self.connection is None:
             return False
         told = self.connection.info.parameter_status

@@ -1,4 +1,4 @@
-"""複数のデータベースサーバー: which of the hosts in DATABASE_URL is asked (docs/several-hosts.md)."""
+"""Chooses which of several hosts in DATABASE_URL to connect to (docs/several-hosts.md)."""
 
 from typing import Any, Self
 
@@ -6,17 +6,20 @@ from psycopg import Connection, OperationalError
 
 
 class ReadingConnection(Connection):
-    """As libpq chooses by `target_session_attrs`; but where no host takes writes, to one that can still be read."""
+    """A psycopg connection that falls back to a read-only host if no host matches `target_session_attrs`."""
 
     @classmethod
     def connect(cls, conninfo: str = "", **options: Any) -> Self:
-        """Raises OperationalError when no host answers at all."""
+        """Connect to a host that matches `target_session_attrs`, or else to any.
+
+        Raises OperationalError if none answers.
+        """
         try:
             return super().connect(conninfo, **options)
         except OperationalError:
             if "target_session_attrs" not in options:
                 raise
-            # From the last one on: those before it may just have been waited for in vain.
+            # Try the hosts in reverse order, since the first ones may just have timed out.
             for name in {"host", "port"} & options.keys():
                 options[name] = ",".join(reversed(str(options[name]).split(",")))
             options["target_session_attrs"] = "any"

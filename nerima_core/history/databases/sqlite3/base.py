@@ -1,4 +1,4 @@
-"""SQLite, as Django speaks to it, with the chain of the trail."""
+"""Django's SQLite backend, extended to sign the audit trail before each commit."""
 
 from collections.abc import Iterable, Sequence
 from itertools import batched
@@ -11,32 +11,37 @@ from django.db.backends.sqlite3.operations import DatabaseOperations as SQLiteOp
 from nerima_core.history import triggers
 from nerima_core.history.databases.commit_hooks import LinkingWrapper
 
-_MOST_COLUMNS = 2000  # of a result, by SQLite's default
+_MOST_COLUMNS = 2000  # SQLite's default limit on the columns of a result
 
 
 class DatabaseFeatures(SQLiteFeatures):
-    """What Django would ask the connection."""
+    """SQLite features, with fixed values for those that Django would query the connection for."""
 
     max_query_params = 32_766  # SQLite's default; pysqlite3 has no `getlimit`
     supports_json_field = True  # or every command's system checks would open the database, and create a missing one
 
 
 class DatabaseOperations(SQLiteOperations):
-    """Django's own, but that `flush` empties the trail too, as TRUNCATE does on PostgreSQL."""
+    """Django's SQLite operations, adapted so that `flush` also empties the audit trail, as TRUNCATE does
+    on PostgreSQL.
+    """
 
     def conditional_expression_supported_in_where_clause(self, expression: object) -> bool:
-        """`NOT flag`, not `flag = 0`: stored partial indexes say so, and SQLite uses one only for the same words."""
+        """Return True, so that filters compile to `NOT flag` instead of `flag = 0`.
+
+        The stored partial indexes are written that way, and SQLite uses one only if the expression matches.
+        """
         return True
 
     def execute_sql_flush(self, sql_list: Iterable[str]) -> None:
-        """Without the triggers that refuse a DELETE, which stand again afterwards."""
+        """Flush the tables with the append-only triggers dropped, and reinstall them afterwards."""
         with transaction.atomic(using=self.connection.alias):
             there = triggers.drop(self.connection)
             super().execute_sql_flush(sql_list)
             triggers.install(self.connection, there)
 
     def _quote_params_for_last_executed_query(self, params: Sequence[object]) -> tuple[str, ...]:
-        """Django's own would ask `getlimit` too."""
+        """Quote the parameters in fixed-size batches. Django's version calls `getlimit`, which pysqlite3 lacks."""
         quoted: list[str] = []
         for some in batched(params, _MOST_COLUMNS):
             columns = ", ".join(["QUOTE(?)"] * len(some))
@@ -45,7 +50,7 @@ class DatabaseOperations(SQLiteOperations):
 
 
 class DatabaseWrapper(LinkingWrapper, base.DatabaseWrapper):
-    """Django's own, and what LinkingWrapper adds."""
+    """Django's SQLite wrapper, extended to sign new history rows before each commit."""
 
     features_class = DatabaseFeatures
     ops_class = DatabaseOperations

@@ -1,4 +1,6 @@
-"""履歴の錨 (docs/audit-trail.md): how long the chain is and how it ends, signed, to be kept outside of the database."""
+"""Prints a signed anchor: the audit chain's length and last digest, to keep outside the database
+(docs/audit-trail.md).
+"""
 
 from typing import Any
 
@@ -10,11 +12,10 @@ from nerima_core.history.anchors import Anchor
 
 
 class Command(ProjectCommand):
-    """履歴の錨を示す。"""
+    """Command that prints a signed anchor (検証用ハッシュ値) of the audit chain's current end."""
 
     help = "検証用ハッシュ値を出力します。別の場所に保管し、verify_history --anchor で照合します。"
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """The five lines of the anchor."""
         keys.require_history_key()
         self.stdout.write(Anchor.now(timezone.now()).signed, ending="")

@@ -1,4 +1,4 @@
-"""区の鍵: make a new one, and put the keys of all cases under the first of them (docs/configure.md)."""
+"""Manages the ward's encryption keys, `CASE_KEYS` (docs/configure.md)."""
 
 from argparse import ArgumentParser
 from typing import Any
@@ -13,13 +13,15 @@ from nerima_core.history.casekeys import CaseKey, WardKeyMissing, bind_ward_keys
 
 
 class Command(BaseCommand):
-    """区の鍵をつくる、かけ直す。 Exit codes: 0 done, 1 a case that none of the keys opens."""
+    """Command that generates a key for `CASE_KEYS`, re-encrypts the case keys, or accepts the loss of an earlier key.
+
+    Exit codes: 0 on success, 1 if a case key cannot be decrypted.
+    """
 
     help = "CASE_KEYS の鍵を作成します（new）。案件の鍵を先頭の鍵で再暗号化します（rewrap）。"
-    requires_system_checks: list[str] = []  # they ask for the key that is being made
+    requires_system_checks: list[str] = []  # the checks require the key that is being generated
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """What to do."""
         parser.add_argument(
             "what",
             choices=["new", "rewrap", "accept"],
@@ -27,7 +29,6 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """One line: the key, or how many were put under the first one."""
         if options["what"] == "accept":
             self._accept()
             return
@@ -43,7 +44,10 @@ class Command(BaseCommand):
 
 @transaction.atomic
 def _rewrap() -> int:
-    """All keys that are not erased, or none of them."""
+    """Re-encrypt every unerased case key and all other registered rows with the first key in `CASE_KEYS`, atomically.
+
+    Returns the number of rows.
+    """
     case_keys = list(CaseKey.objects.select_for_update().exclude(secret=None))
     for key in case_keys:
         try:

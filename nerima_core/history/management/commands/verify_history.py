@@ -1,4 +1,4 @@
-"""履歴の検証 (docs/audit-trail.md): is the trail what the application wrote, and each register what its trail says?"""
+"""Verifies that the audit trail is unaltered, and that each tracked table matches it (docs/audit-trail.md)."""
 
 import json
 import sys
@@ -18,12 +18,14 @@ from nerima_core.history.verification import verify
 
 
 class Command(ProjectCommand):
-    """履歴を検証する。 Exit codes: 0 intact, 1 broken, 2 wrong call or an anchor that is none."""
+    """Command that verifies the audit trail.
+
+    Exit codes: 0 if it is intact, 1 if there are faults, 2 for wrong arguments or an invalid anchor.
+    """
 
     help = "履歴が書き換えられていないか、台帳が履歴のとおりかを検証します。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """An anchor to hold the chain against, and the form of the answer."""
         parser.add_argument("--anchor", type=Path, help="anchor_history が出力した検証用ハッシュ値を保管したファイル")
         parser.add_argument(
             "--go-on", action="store_true", help="検証用ハッシュ値（異常がなかった時点のもの）より後の署名のみ検証する"
@@ -31,7 +33,10 @@ class Command(ProjectCommand):
         parser.add_argument("--format", choices=["text", "json"], default="text")
 
     def handle(self, *args: Any, anchor: Path | None, **options: Any) -> None:
-        """What is broken, a line each, or as JSON {"rows", "broken": [{"model", "row", "what"}]}."""
+        """Print the faults one per line, or as JSON {"rows", "broken": [{"model", "row", "what"}]}.
+
+        Exit with 1 if any.
+        """
         if options["go_on"] and not anchor:
             raise CommandError("--go-on には --anchor が必要です。", returncode=2)
         faults = list(verify(_read(anchor) if anchor else None, go_on=options["go_on"], tell=self._tell))
@@ -56,7 +61,7 @@ class Command(ProjectCommand):
 def _read(path: Path) -> Anchor:
     try:
         return Anchor.read(decode(path.read_bytes()).text)
-    except TableError as refusal:  # its advice is for tables
+    except TableError as refusal:  # its message gives advice about CSV files, which does not apply here
         raise CommandError(f"{path}：{NotAnAnchor()}", returncode=2) from refusal
     except (OSError, NotAnAnchor) as refusal:
         raise CommandError(f"{path}：{refusal}", returncode=2) from refusal

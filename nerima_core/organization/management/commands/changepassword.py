@@ -1,4 +1,4 @@
-"""This replaces Django's command, whose save without an actor a tracked table refuses."""
+"""Replaces Django's `changepassword` command, which fails here because saving a user requires an audit trail actor."""
 
 from argparse import ArgumentParser
 
@@ -13,7 +13,7 @@ from nerima_core.organization.models import User
 
 
 class Command(ProjectCommand):
-    """The exit code is 0 when the password is set, and 1 when it is refused."""
+    """The command that sets a user's password. It exits with 0 on success and 1 if the change is rejected."""
 
     help = "利用者のパスワードを設定します。パスワードは実行時に入力します。"
 

@@ -1,4 +1,4 @@
-"""様式を印刷: lists what can be printed and writes official sheets as PDF files."""
+"""The command that lists the printable rows and writes official sheets as PDF files."""
 
 import json
 from argparse import ArgumentParser
@@ -24,13 +24,15 @@ REASONS: dict[type[OSError], str] = {
 
 
 class Command(ProjectCommand):
-    """様式を印刷する。 Exit codes: 0 done, 2 wrong call, 3 no such sheet or row, 4 not printable, 5 not written."""
+    """The command that writes one sheet as a PDF file, or lists the printable rows.
+
+    Exit codes: 0 success, 2 wrong usage, 3 no such sheet or row, 4 not printable, 5 file not written.
+    """
 
     help = "様式をPDFで出力します。--list で、印刷できる記録の一覧をJSONで出力します。"
     requires_system_checks = [checks.TAG]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The command's options."""
         parser.add_argument("code", nargs="?", metavar="CODE", help="様式（例: linkage-record）")
         parser.add_argument("id", nargs="?", metavar="ID", help="記録の版の番号")
         parser.add_argument("--out", metavar="FILE", type=Path, help="出力先のPDFファイル")
@@ -38,7 +40,6 @@ class Command(ProjectCommand):
         parser.add_argument("--allow-missing", action="store_true", help="外字・未対応文字を〓で印刷する")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """List, or print one row."""
         try:
             if options["list"]:
                 self._list(options["code"])
@@ -78,7 +79,7 @@ class Command(ProjectCommand):
 
 
 def _write(path: Path, content: bytes) -> None:
-    """All or nothing: a file that is there stays as it was until the new one is complete."""
+    """Write the file atomically, so that an existing file stays intact until the new one is complete."""
     try:
         with temp_files.whole_file(path, 0o666) as file:
             file.write(content)

@@ -1,4 +1,4 @@
-"""業務登録の訂正と取消し: the pages."""
+"""The pages that correct (訂正) an activity registration (業務登録) and its collecting forms."""
 
 from copy import copy
 from typing import Any, cast

@@ -1,4 +1,7 @@
-"""業務登録の訂正と取消し: the services. `registry.filing.procedure.corrections` says what each does and refuses."""
+"""Services that correct (訂正) an activity registration or undo (取消し) its steps.
+
+`registry.filing.procedure.corrections` describes what each does and what it rejects.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
@@ -77,7 +80,12 @@ class Activities(CustomFieldRegister):
         return ActivityVersion.objects.filter(activity__in=activities)
 
     def adapt(self, taken: dict[str, Any], before: Any, version: Any, new: Content) -> dict[str, Any]:
-        """After a reorganisation the 責任者 has the successor's title; after a transfer it is the new 課's."""
+        """Return the values that `version` takes over, adjusting the responsible person (責任者) if its department
+        changed.
+
+        After a reorganization that title becomes the successor department's. After a transfer the version keeps its
+        own.
+        """
         if not version.moved:
             return taken
         taken.pop("responsible", None)
@@ -93,11 +101,15 @@ class Activities(CustomFieldRegister):
             )
 
     def move(self, plan: Plan, on: date, write: WriteContext) -> None:
-        """A start that passes a reorganisation or a transfer is under the department of its new day."""
+        """Move a planned start or end to the day `on`.
+
+        A start that passes a reorganization or a transfer is assigned to the department responsible on its new day.
+        """
         version, line, (first, last) = plan.version, self.line(plan.version), sorted([plan.day, on])
         passed = [one for one in line if one.moved and first <= one.valid_from <= last and not plan.is_end]
         then = version_on(line, on) if passed else version
-        if on < plan.day and not (version.replaces_id or plan.is_end):  # it may have been put off past one before
+        # it may earlier have been postponed past a change of department
+        if on < plan.day and not (version.replaces_id or plan.is_end):
             then = version.history.filter(valid_from__lte=on).order_by("history_id").last() or version
         for move in passed:
             corrections.drop_move(move, write)
@@ -115,7 +127,11 @@ class Activities(CustomFieldRegister):
         return last
 
     def before_new_start(self, version: Any, on: date) -> None:
-        """A change that began with a transfer or a reorganisation starts earlier under the department before."""
+        """Prepare the version, in memory, for starting on `on`.
+
+        A change that began on the day of a transfer or reorganization reverts to the previous department if it starts
+        earlier. Raises ValidationError if a file that was filed with it would start before `on`.
+        """
         before, old = version.replaces, version.valid_from
         if file := version.companions.filter(valid_from__lt=on).first():
             raise ValidationError({"on": f"個人情報ファイル「{file.name}」の効力発生日も改める必要があります。"})
@@ -128,7 +144,10 @@ class Activities(CustomFieldRegister):
             version.department = before.department
 
     def before_new_end(self, last: Any, on: date, write: WriteContext) -> Any:
-        """A move from that day on never comes about, unless a transfer has taken other rows along already."""
+        """Drop the department moves dated `on` or later, and return the version that the corrected abolition ends.
+
+        Raises ValidationError if one of them is a completed transfer, which has already moved other rows.
+        """
         completed = ActivityTransfer.objects.standing().filter(activity=last.activity_id).exclude(completed_on=None)
         while last.moved and on <= last.valid_from:
             if completed.filter(on=last.valid_from).exists():
@@ -138,7 +157,9 @@ class Activities(CustomFieldRegister):
         return last
 
     def hand_back(self, change: Any, write: WriteContext) -> None:
-        """The one that submitted it, unless the business has left that since."""
+        """Give a reopened change back to the department that submitted it, or to the activity's current one if it has
+        moved.
+        """
         rows = change.history.filter(status=change.status).exclude(action__in=[write.action, CARRY])
         before = rows.order_by("-history_id").first() or change
         lasting = list(departments.lasting(change.activity_id, timezone.localdate())) or [self.last(change)]
@@ -155,7 +176,7 @@ ACTIVITIES = Activities()
 
 
 def transfers_in_the_way(version: ActivityVersion) -> Iterator[Effect]:
-    """For the undo of a first registration."""
+    """Yield an Effect that blocks undoing an activity's first registration, if the activity has a transfer."""
     if version.is_first and version.activity.transfers.filter(is_undone=False).exists():
         yield Effect("この後に移管が登録されています。先に移管を取り消してください。")
 
@@ -164,7 +185,10 @@ def transfers_in_the_way(version: ActivityVersion) -> Iterator[Effect]:
 def correct_activity(
     version: ActivityVersion, *, values: Mapping[str, Any], lock: int, reason: str, actor: Actor
 ) -> ActivityVersion:
-    """業務登録の誤記の訂正. A business without a number may be given one; a number once given stays."""
+    """Correct a clerical error (誤記の訂正) in an activity registration, and return the version.
+
+    An activity without a number may be given one, but a number once given stays.
+    """
     return corrections.correct(
         ACTIVITIES, version, WriteContext(actor, ACTIVITIES.correct, reason), values=values, lock=lock
     )
@@ -174,7 +198,7 @@ def correct_activity(
 def correct_collecting_forms(
     version: ActivityVersion, *, entries: Iterable[FormEntry], lock: int, reason: str, actor: Actor
 ) -> ActivityVersion:
-    """帳票の誤記の訂正: `entries` are all lines of the version."""
+    """Correct a clerical error in a version's collecting forms (帳票). `entries` must be the complete list."""
     lines = [
         (line.name.strip(), line.edition.strip(), line.items.strip(), line.notice)
         for line in entries

@@ -17,12 +17,15 @@ _RESTRICTED: dict[str, tuple[links.Rows, str]] = {}
 
 
 def register_count(label: str, rows: links.Rows, permission: str) -> None:
-    """For rows with an `activity` that, unlike its links, are not open to all staff; called while the apps start."""
+    """Add a count column to the activity list, for related rows that only users with `permission` may see.
+
+    The rows need an `activity` field. Call this at app startup.
+    """
     _RESTRICTED[label] = rows, permission
 
 
 def count_columns(user: User, day: date) -> list[Column]:
-    """Of what is in force on `day`, as far as `user` may see it."""
+    """Return on-request columns that count each activity's related rows in force on `day` that the user may see."""
 
     def count(rows: links.Rows, path: str, permission: str = "") -> Any:
         found = rows(day).filter(**{path: OuterRef("activity")})

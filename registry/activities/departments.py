@@ -1,4 +1,4 @@
-"""Which 課 runs a business on which day: its versions are kept in line with reorganisations and transfers."""
+"""Keeps the department of an activity's versions in line with reorganizations and transfers."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -15,20 +15,23 @@ from registry.filing.states import ActivityStatus
 
 
 def lasting(activity: int, day: date) -> QuerySet[ActivityVersion]:
-    """The registered versions that are in force on `day` or later, oldest first."""
+    """Return the activity's registered versions that are in force on `day` or later, oldest first."""
     rows = ActivityVersion.objects.filter(activity=activity, status=ActivityStatus.REGISTERED)
     return rows.filter(Q(valid_to=None) | Q(valid_to__gt=day)).order_by("valid_from")
 
 
 def outlasts_department(activity: int, since: date) -> bool:
-    """Whether a version is left with a department that is split or abolished before the version ends."""
+    """Return whether a version of the activity, in force on `since` or later, lasts beyond the end of
+    its department.
+    """
     return any((one.department.valid_to or date.max) < (one.valid_to or date.max) for one in lasting(activity, since))
 
 
 def realign(activity: int, since: date, write: WriteContext, heir: Department | None = None) -> None:
-    """Split each version that lasts past a transfer, or past the end of its department, on `since` or later.
+    """Split the activity's versions at each transfer or end of their department on `since` or later.
 
-    After a split it goes to `heir`, or to the one that `heir` succeeds.
+    Each later part goes to the new department. If a department was split, that is `heir`, or the successor whose work
+    `heir` later took over.
     """
     transfers = list(ActivityTransfer.objects.standing().filter(activity=activity, on__gte=since))
     for first in list(lasting(activity, since)):
@@ -44,7 +47,10 @@ def realign(activity: int, since: date, write: WriteContext, heir: Department | 
 def _next_move(
     version: Any, transfers: Sequence[ActivityTransfer], since: date, heir: Department | None
 ) -> tuple[date, Department, str] | None:
-    """The first day on which `version` is another department's, which, and its new 責任者 ("" for the same)."""
+    """Return the version's next change of department as (day, department, responsible person), or None.
+
+    The responsible person (責任者) is "" unless a transfer sets a new one.
+    """
     end, gone = version.valid_to or date.max, version.department.valid_to
     moves = [
         (one.on, one.target, one.target.head_title)
@@ -57,7 +63,10 @@ def _next_move(
 
 
 def _successor(version: ActivityVersion, day: date, heir: Department | None) -> Department | None:
-    """After a split, the one that was chosen for this business; the trail knows it also of versions withdrawn since."""
+    """Return the department that takes over the version's activity on `day`, or None if that is unknown.
+
+    After a split it is the one chosen for this activity. The audit trail has that choice even for withdrawn versions.
+    """
     successors = {one.pk: one for one in successors_on(version.department, day)}
     if len(successors) == 1:
         return next(iter(successors.values()))

@@ -1,11 +1,11 @@
-"""The module 業務登録."""
+"""Declares activity registration (業務登録) as a feature that can be switched off."""
 
 from nerima_core.organization.features import Module, register
 from nerima_core.web.menu import routes_of
 from registry.activities.models import ActivityVersion
 from registry.filing.states import HANDED_ON
 
-_RELATED = {"view_impact", "print_impact"}  # a file and a department have these too
+_RELATED = {"view_impact", "print_impact"}  # files and departments have these pages too
 _NAMES = {
     "view_activityversion",
     "activity",

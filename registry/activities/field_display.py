@@ -1,4 +1,4 @@
-"""The fields of a 業務登録 as a person reads them, and what differs between two versions."""
+"""Formats an activity registration's fields for display, and lists the differences between two versions."""
 
 from dataclasses import dataclass
 
@@ -12,16 +12,16 @@ _YES_NO: dict[object, str] = {None: "", True: "あり", False: "なし"}
 
 @dataclass(frozen=True)
 class FieldDisplay:
-    """One line of the form as a person reads it."""
+    """One field of the registration form, as a label and display text."""
 
     label: str
     text: str
 
 
 def lines(version: ActivityVersion) -> list[FieldDisplay]:
-    """The fields of a version in the order of the form (domain §1.4); an empty text where nothing was filled in.
+    """Return the version's fields for display, in the order of the form (domain §1.4). An unfilled field has "".
 
-    `version` comes with its `first_registered_on`.
+    `version` must be loaded with its `first_registered_on`.
     """
     first, changed = version.first_registered_on, version.changed_on
     days = [FieldDisplay("登録年月日", format_date(first) if first else "")]
@@ -62,14 +62,14 @@ def _standard_lines(version: ActivityVersion) -> list[FieldDisplay]:
 
 
 def differences(before: ActivityVersion, after: ActivityVersion) -> list[Difference]:
-    """What a change changes; the days that the registration itself sets are left out."""
+    """Return the fields whose display text differs between two versions, except the registration and change dates."""
     pairs = zip(_standard_lines(before), _standard_lines(after), strict=True)
     found = [Difference(new.label, old.text, new.text) for old, new in pairs if old.text != new.text]
     return found + custom_values.differences(before, after)
 
 
 def shown(name: str, value: object) -> str:
-    """The value of a field as a person reads it."""
+    """Return the display text for the value of the activity field `name`."""
     if (words := ActivityVersion.CODE_LISTS.get(name)) and isinstance(value, list):
         return "、".join(words[code] for code in value)
     return _YES_NO[value] if name.startswith("has_") else str(value)

@@ -1,6 +1,7 @@
-"""記録の種別の候補: the kinds that a list of items names, by the form's own examples and words like them.
+"""Suggests item kinds (記録の種別) from keywords in an activity's list of recorded items.
 
-They are only named beside the boxes. A kind is stored when a person ticks it.
+The keywords are the form's own examples and similar words. Suggestions are only shown beside the checkboxes, and a kind
+is stored only when a person ticks it.
 """
 
 import re
@@ -22,13 +23,15 @@ _WORDS = {
 
 
 def kinds_in(items: str) -> list[ItemKind]:
-    """In the order of the form. その他 is never proposed."""
+    """Return the item kinds whose keywords occur in the text, in the form's order. "Other" (その他) is
+    never included.
+    """
     text = NOT_SENSITIVE.sub("、", unicodedata.normalize("NFKC", items))
     return [kind for kind, words in _WORDS.items() if re.search(words, text)]
 
 
 def proposal_note(items: str, ticked: Collection[str]) -> str:
-    """Return the sentence that names the likely kinds which are not ticked; empty without any."""
+    """Return a sentence that suggests the item kinds found in `items` but not ticked; "" if there are none."""
     names = [kind.short for kind in kinds_in(items) if kind not in ticked]
     if not names:
         return ""

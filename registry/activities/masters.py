@@ -1,4 +1,4 @@
-"""The master of the custom fields."""
+"""Registers the custom field definitions as a table under master data (マスタ管理)."""
 
 from nerima_core.administration.master_data.registry import Group, Master, register
 from nerima_core.web.columns import Column

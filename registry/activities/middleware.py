@@ -1,4 +1,4 @@
-"""What the registers need before a staff page: their custom fields, and whatever has fallen due."""
+"""Middleware that caches custom field definitions per request, and runs the registers' work that has fallen due."""
 
 import logging
 from datetime import date
@@ -21,13 +21,13 @@ copies_logger = logging.getLogger("registry.copies.middleware")
 
 
 class RegistryMiddleware(Middleware):
-    """Writes on a GET too, so that a transfer or a split takes effect on its day without a worker.
+    """Middleware that completes due transfers and department splits, and queues due entry updates, before a staff page.
 
-    Whether there is anything to do is read with the user, so it costs no query. Where a write fails, or the database
-    takes none, the page is served as it is.
+    It writes on a GET too, so that these take effect on their day without a worker. Whether anything is due is loaded
+    with the user, and costs no extra query. If a write fails or the database is read-only, the page is served anyway.
     """
 
-    # Today and the day that was due: what is refused is tried once a day.
+    # (today, the due day) of the last attempt, so that work that is rejected is tried only once a day.
     transfers_tried: tuple[date, date] | None = None
     updates_tried: tuple[date, date] | None = None
 
@@ -54,7 +54,7 @@ class RegistryMiddleware(Middleware):
             if connection.is_read_only:  # type: ignore[attr-defined]
                 return
             self.transfers_tried = today, due
-            with request_id(""):  # as for the worker: these writes are no part of the user's step
+            with request_id(""):  # as in the worker, these writes are not part of the user's step
                 complete_due_transfers(today)
                 if split_on <= today:
                     follow_splits(today)
@@ -63,7 +63,7 @@ class RegistryMiddleware(Middleware):
             transfers_logger.exception("due transfers could not be completed")
 
     def _queue_updates(self, request: SignedInRequest, today: date) -> None:
-        """A 一括反映 that cannot be queued is left to the worker's chore."""
+        """Queue the entry updates (一括反映) that are due. If that fails, the worker's periodic job does it later."""
         due = getattr(request.user, "next_update_on", None) or date.max
         if due > today:
             return

@@ -1,4 +1,4 @@
-"""What a page does when the 業務登録番号 that it offered has gone to another activity."""
+"""Handles a suggested activity number (業務登録番号) that another activity has taken in the meantime."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -10,7 +10,7 @@ from registry.activities.services import NumberTaken
 
 
 class NumberOfferView(ServiceFormView):
-    """Refuses a taken number beside the form's field `number`, and puts the next free one into it."""
+    """A form view that shows an error on `number` if that number is taken, and fills in the next free one."""
 
     @contextmanager
     def refusals_in(self, form: BaseForm) -> Iterator[None]:
@@ -18,7 +18,7 @@ class NumberOfferView(ServiceFormView):
             try:
                 yield
             except NumberTaken as refusal:
-                if "number" not in form.fields:  # the department has typed it on the sheet
+                if "number" not in form.fields:  # the department entered the number on the sheet
                     raise
                 form.add_error("number", str(refusal))
                 if refusal.free_number:

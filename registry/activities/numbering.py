@@ -1,4 +1,4 @@
-"""業務登録番号: the next one, and that those given out stay readable when the format changes."""
+"""Suggests the next activity number (業務登録番号), and checks that existing numbers fit a changed format."""
 
 import re
 from typing import Any
@@ -13,7 +13,10 @@ from registry.filing.states import ActivityStatus
 
 
 def require_numbers_fit(sender: Any, ward: Ward, **kwargs: Any) -> None:
-    """Receiver of `ward_validating`. Raises ValidationError."""
+    """Raise ValidationError if an existing activity number does not fit the municipality's number format.
+
+    This is a receiver of the `ward_validating` signal.
+    """
     numbers = Activity.objects.exclude(number=None).order_by("number").values_list("number", flat=True)
     if unfit := [str(number) for number in numbers if not _fits(str(number), ward.number_format)]:
         message = (
@@ -31,9 +34,9 @@ def _fits(number: str, number_format: str) -> bool:
 
 
 def next_number(department: Department) -> str:
-    """A free number to propose: after the department's highest, else after the municipality's.
+    """Suggest a free activity number: the one after the department's highest, else after the municipality's.
 
-    Empty where none fits the format, and in a municipality that has registered businesses without any number.
+    Return "" if it would not fit the format, or if the municipality has registered activities but numbers none of them.
     """
     taken = {str(number) for number in Activity.objects.exclude(number=None).values_list("number", flat=True)}
     number_format = municipality.last_read().number_format
@@ -42,7 +45,7 @@ def next_number(department: Department) -> str:
         return "" if gives_none else _restarted(number_format) or "1"
     own = taken.intersection(Activity.objects.filter(versions__department=department).values_list("number", flat=True))
     number = max(own or taken, key=lambda one: [int(run) for run in re.findall("[0-9]+", one)])
-    # Of several groups of digits the first names the department, so a new one begins a group of its own.
+    # With several groups of digits, the first identifies the department, so a new department starts its own group.
     if not own and len(re.findall("9+", number_format)) > 1:
         first, group, rest = re.split("([0-9]+)", number, maxsplit=1)
         number = first + _after(group) + _restarted(rest)

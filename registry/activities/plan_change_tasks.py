@@ -1,4 +1,4 @@
-"""The requests that wait for the head and for the office."""
+"""Task sources for plan changes (予定の変更) that await the department head's approval or the office's review."""
 
 from nerima_core.web.tasks import Priority, TaskSource
 from registry.activities.models import PlanChange

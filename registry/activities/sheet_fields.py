@@ -1,14 +1,16 @@
-"""Where each field of a 業務登録 is printed, and which question asks for it."""
+"""Maps each field of an activity registration (業務登録) to its cell on the sheet and its interview question."""
 
 from dataclasses import dataclass
 
 
 @dataclass(frozen=True)
 class EntryField:
-    """A field of an activity or a file. A custom field needs none: its name is its cell and its question.
+    """A field of an activity or a file, with the cell that prints it and the question that prompts for it.
 
-    cell      the key of the printed row; empty where the sheet does not print it
-    question  the key in fixtures/filing.toml; empty where a step of the procedure sets it
+    A custom field needs no such object, because its name is also its cell and its question.
+
+    cell      the key of the printed row; empty if the sheet does not print the field
+    question  the key in fixtures/filing.toml; empty if a step of the procedure sets the field
     """
 
     name: str

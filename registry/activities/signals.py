@@ -1,12 +1,11 @@
-"""What the applications above the registry may react to."""
+"""Signals about activities, for higher apps to receive."""
 
 from django.dispatch import Signal
 
-activity_registered = Signal()  # version, actor; sent inside the registration's transaction
-# transfer, heirs (`transfers.responsible_departments.heirs`), write; sent when a transfer is completed, or undone after
-# that.
-# A receiver returns the rows that it has written.
+activity_registered = Signal()  # arguments: version, actor. Sent inside the registration's transaction
+# Arguments: transfer, heirs (`transfers.responsible_departments.heirs`), write. Sent when a transfer is completed, and
+# when a completed one is undone. A receiver returns the rows that it has written.
 activity_moved = Signal()
-activity_split = Signal()  # activity (its key), heirs, write; sent when what hangs on it goes to its half
-activity_revived = Signal()  # activity (its key), write; sent when its abolition is undone or corrected
-activity_numbered = Signal()  # activity, write; sent when a business is given its number
+activity_split = Signal()  # arguments: activity (pk), heirs, write. Sent when its rows follow a department split
+activity_revived = Signal()  # arguments: activity (pk), write. Sent when its abolition is undone or corrected
+activity_numbered = Signal()  # arguments: activity, write. Sent when an activity is given its number

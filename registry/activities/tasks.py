@@ -1,4 +1,4 @@
-"""What waits of 業務登録, and the misfits of all registers."""
+"""Task sources for activity registrations (業務登録), plan changes, inconsistencies and outdated entries."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""The form of one cell."""
+"""The form that edits one cell on the sheet of an activity or a file."""
 
 from collections.abc import Sequence
 
@@ -14,7 +14,7 @@ from registry.activity_filing.questions import QUESTIONS, kind_of, tab_of
 from registry.activity_filing.shared_answers import followers_of, sharing_note
 from registry.file_register.kinds import WithheldPart
 
-# Asked afresh whenever the items change: by field, its question.
+# The questions, by field name, that must be answered again whenever the recorded items change.
 CATEGORIES = {"has_sensitive": QUESTIONS["sensitive"], "has_my_number": QUESTIONS["my_number"]}
 
 
@@ -36,7 +36,7 @@ def _changed_values(form: forms.BaseForm, version: Version, blocks: Sequence[Blo
 
 
 class CellEditor:
-    """Cuts an editor's `form` down to the question of one cell."""
+    """Reduces a version's full edit form to the fields of one cell's question."""
 
     def __init__(self, form: ProjectModelForm, version: Version, question: Question, user: User) -> None:
         self.form = form
@@ -82,7 +82,10 @@ class CellEditor:
         return differing_fields(self.form, type(self.form)(instance=version))
 
     def changes(self) -> dict[str, object]:
-        """Return the answers that differ from the stored ones. Other items always bring their categories."""
+        """Return the answers that differ from the stored values.
+
+        If the recorded items changed, the answers on sensitive and My Number data are always included.
+        """
         values = _changed_values(self.form, self.version, self.blocks)
         if "items" in values:
             return values | {name: self.form.cleaned_data[name] for name in CATEGORIES}

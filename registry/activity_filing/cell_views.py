@@ -1,4 +1,4 @@
-"""The pages behind a cell's 変更: of a draft, and of an entry in force, whose change they begin."""
+"""The pages behind a cell's 変更 link, which edit a draft or start a change of a registered activity or file."""
 
 from typing import Any, cast
 
@@ -31,19 +31,23 @@ from registry.filing.views.cells import CellView, ChangeView
 
 
 class EntryCellView(VersionView, CellView[Version]):
-    """The question of the cell `key` of an activity or a file."""
+    """Base view that shows the question for the cell `key` of an activity or a file."""
 
     template_name = "file_register/cell_question.html"
     key: str
     question: cell_forms.CellEditor
 
     def get_question(self) -> cell_forms.CellEditor:
-        asked = cells.find_question(self.object, self.key)  # first, so that the form's copy has what this loads
+        # before the form, so that the form's copy of the object has what this call loads
+        asked = cells.find_question(self.object, self.key)
         form = cast(ProjectModelForm, self.get_form_class()(**self.get_form_kwargs()))
         return cell_forms.CellEditor(form, self.object, asked, self.user)
 
     def has_own_lock(self) -> bool:
-        """Return False: a draft's lock counts the saves of all cells, and that of a version in force counts none."""
+        """Return False, because the version's `lock` cannot protect a single cell.
+
+        A draft's lock counts the saves of all cells, and that of a version in force counts none.
+        """
         return False
 
     def get_back_url(self) -> str:
@@ -54,7 +58,7 @@ class EntryCellView(VersionView, CellView[Version]):
 
 
 class EditCellView(EntryCellView):
-    """The question of one cell of a draft, under its comment."""
+    """The page that edits one cell of a draft, below the reviewer's comments on that cell."""
 
     service = services.answer_cell
 
@@ -68,11 +72,13 @@ class EditCellView(EntryCellView):
 
     def perform(self, form: BaseForm) -> None:
         followed = self.call_service(values=form.cleaned_data, followers=self.question.followers)
-        self.object.refresh_from_db()  # a file may now go with its activity
+        self.object.refresh_from_db()  # a file may have become part of its activity's filing
         _warn_of_separate_drafts(self, [self.object, *followed])
 
     def get_next_url(self, result: None) -> str:
-        """On the way back lie the questions of a file that the answer has called for."""
+        """Return the URL back to the sheet, or first that of a file's open questions if the answer has called for a
+        file.
+        """
         if self.key != "keeping":
             return self.get_back_url()
         return awaited_url(draft for draft in drafts_of(self.object) if kind_of(draft) is FILE) or self.get_back_url()
@@ -105,7 +111,7 @@ class ReplyOnEntryView(replies.ReplyView):
 
 
 class ReviseEntryView(EntryCellView, ChangeView[Version]):
-    """Begins the change of an activity or a file at the cell `?cell=`."""
+    """The page that starts a change of a registered activity or file, at the cell named by `?cell=`."""
 
     sheet_template_name = "file_register/change.html"
     submit_label = "次へ"

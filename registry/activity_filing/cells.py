@@ -41,7 +41,10 @@ from registry.filing.states import ActivityStatus
 
 
 def questions_of(version: Version) -> dict[str, Question]:
-    """Return what can be answered now, by the key of its cell. An unprinted answer goes by its question's key."""
+    """Return the questions that apply to the version, by the key of their cell.
+
+    A question whose answer is not printed is listed under its own key.
+    """
     declared = kind_of(version).fields
     found = {question.key: question for question in custom_questions(version)}
     for field in declared:
@@ -54,14 +57,14 @@ def questions_of(version: Version) -> dict[str, Question]:
 
 
 def find_question(version: Version, key: str) -> Question:
-    """Raises Http404."""
+    """Return the version's question for the cell `key`, or raise Http404."""
     if question := questions_of(version).get(key):
         return question
     raise Http404
 
 
 def cell_url(version: Version, key: str) -> str:
-    """Return the URL of a cell on the sheet where it is changed."""
+    """Return the URL of the sheet on which the version can be changed, anchored at the cell `key`."""
     if version.status == ActivityStatus.REGISTERED:
         return f"{url_for('revise', version)}#cell-{key}"
     return f"{check_url(version)}?sheet={tab_of(version)}#cell-{key}"
@@ -69,7 +72,10 @@ def cell_url(version: Version, key: str) -> str:
 
 @dataclass(eq=False, kw_only=True)
 class AnswerLine(SheetLine):
-    """`text` is the answer to its `question`. A cell that the procedure fills has none."""
+    """A line of an activity's or a file's sheet, whose `text` is the answer to its `question`.
+
+    `question` is None for a cell that is filled in automatically.
+    """
 
     version: Version
     question: Question | None
@@ -82,12 +88,15 @@ def question_url(version: Version, key: str) -> str:
 
 
 def forms_url(version: Version) -> str:
-    """The 帳票 are rows, which have a page of their own."""
+    """Return the URL of the page that edits the version's collecting forms (帳票), which are rows of their own."""
     return transitions.register_of(version).url(version, "edit_collecting_forms") + "?checking=forms"
 
 
 def placed_comments(version: Version, *, with_fresh: bool = False) -> list[PlacedComment]:
-    """Only a reviewer reads those of the review that is under way."""
+    """Return the reviewers' comments on the version, each with its cell and its edit and reply URLs.
+
+    Comments of the review in progress are included only if `with_fresh` is true, because only reviewers may read them.
+    """
     comments = version.comments.exclude(text="").select_related("written_by")
     if not with_fresh:
         comments = comments.exclude(state=CommentState.UNDER_REVIEW)
@@ -109,7 +118,7 @@ def placed_comments(version: Version, *, with_fresh: bool = False) -> list[Place
 
 
 def first_comment_url(version: Version) -> str:
-    """Return the URL of the first open comment of a returned filing, or nothing."""
+    """Return the URL of the cell with the first open comment of a returned filing, or "" if there is none."""
     if not version.return_reason:
         return ""
     for part in transitions.parts_of(version):
@@ -120,9 +129,10 @@ def first_comment_url(version: Version) -> str:
 
 
 class AnswerSheet(FilingSheet):
-    """A missing layout holds no filing back: `sheet` is then None, and every answer is among the `unprinted`.
+    """The on-screen sheet of an activity or a file, with the question and answer of each cell.
 
-    `returned` is the version as it was last given back, and `editor` the user who may change it.
+    `returned` is the version as it was when last sent back, and `editor` the user who may change it. A missing layout
+    does not block filing: `sheet` is then None, and every answer is listed in `unprinted`.
     """
 
     def __init__(
@@ -153,7 +163,7 @@ class AnswerSheet(FilingSheet):
 
     @cached_property
     def missing(self) -> list[str]:
-        """Return the keys of the lines without which the filing cannot be handed on."""
+        """Return the keys of the required lines that are still blank, which prevent submission."""
         version = self.version
         required = transitions.register_of(version).required()
         keys = [field.cell for field in self.kind.fields if field.name in required]
@@ -189,7 +199,8 @@ class AnswerSheet(FilingSheet):
         line.url = question_url(version, key)
         line.note = _note(line)
         line.missing = [label] if key in self.missing else []
-        replaced = None if key in ("change_day", "my_number") else self.replaced  # which are of this filing alone
+        # these answers concern this filing only
+        replaced = None if key in ("change_day", "my_number") else self.replaced
         for name, state in {BEFORE: replaced, "差戻し時": self.returned}.items():
             if state and (former := _wording(state, key, question)) != _wording(version, key, question):
                 line.earlier.append((name, former))
@@ -197,7 +208,8 @@ class AnswerSheet(FilingSheet):
 
     def inline_field(self, line: SheetLine, placed: PlacedComment) -> InlineField | None:
         question = self.questions.get(line.key)
-        if question is None or self.editor is None or "items" in question.fields:  # which bring their categories
+        # changing the items requires further questions
+        if question is None or self.editor is None or "items" in question.fields:
             return None
         asked = CellEditor(self.kind.form(instance=copy(self.version)), self.version, question, self.editor)
         fields = [field for block in asked.blocks for field in block.all_fields]
@@ -206,7 +218,7 @@ class AnswerSheet(FilingSheet):
         return InlineField(fields[0], "file_register/_followers.html", asked)
 
     def _read_sheet(self) -> SheetCells:
-        """Return the sheet as it will print once it is registered with its files."""
+        """Return the cells of the sheet as it will print once it is registered with its files."""
         version = self.version
         baseline = self.replaced
         code = file_sheets.CODE
@@ -225,7 +237,10 @@ class AnswerSheet(FilingSheet):
 
 
 def _wording(version: Version, key: str, question: Question) -> str:
-    """One answer fills both cells of a file's 種別, and each has changed only if it reads otherwise."""
+    """Return the text of the cell `key`, for comparing two versions.
+
+    One answer fills both cells of a file's kind (種別), so for these the cell's own value is returned.
+    """
     if isinstance(version, PersonalFileVersion) and question.key == "keeping":
         for field in kind_of(version).fields:
             if field.cell == key:

@@ -1,4 +1,4 @@
-"""What 変更する offers besides 業務 and files. The app above registers its 記録票 while it starts."""
+"""A hook by which a higher app adds its records (記録票) to the choices on the "make a change" page (変更する)."""
 
 from collections.abc import Callable
 

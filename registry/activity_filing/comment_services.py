@@ -17,7 +17,7 @@ from registry.filing.sheets.comment_services import store_reply, write_comment
 
 @transaction.atomic
 def comment_on_cell(cell: AnswerLine, *, text: str, actor: User) -> None:
-    """Replace what the reviewer has said of the cell in this review. Raises NotPermitted."""
+    """Save the reviewer's comment on the cell, replacing their earlier one from this review. Raises NotPermitted."""
     action = f"review_{kind_of(cell.version).code}"
     version = lock_and_authorize(cell.version, actor, action)
     own = {"cell": cell.key, "written_by": actor, "state": CommentState.UNDER_REVIEW}
@@ -28,7 +28,10 @@ def comment_on_cell(cell: AnswerLine, *, text: str, actor: User) -> None:
 
 @transaction.atomic
 def reply_to_comment(version: Version, *, comment: int, reply: str, actor: User) -> CellComment:
-    """修正せずに回答. Raises NotPermitted, and DomainError as `store_reply`."""
+    """Save the department's reply to a comment whose cell it leaves unchanged (修正せずに回答).
+
+    Raises NotPermitted, or DomainError if the comment awaits no reply or already has a different one.
+    """
     action = f"reply_on_{kind_of(version).code}"
     told = find_comment(lock_and_authorize(version, actor, action), comment)
     store_reply(told, reply=reply, actor=actor, action=action)

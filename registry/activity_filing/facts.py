@@ -1,4 +1,4 @@
-"""What a 業務 and its files both say, and which of them follow when one of them changes."""
+"""The facts that an activity and its files both state, and how a change to one is carried over to the others."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
@@ -14,9 +14,10 @@ from registry.filing.states import ActivityStatus
 
 type Version = ActivityVersion | PersonalFileVersion
 
-# By the answer to 保有の方法: the file's 種別, and whether it has a twin on paper.
+# For each answer to "how the data is kept" (保有の方法): the file's kind (種別), and whether a paper counterpart
+# exists.
 KEEPING = {"computer": (FileKind.COMPUTER, False), "both": (FileKind.COMPUTER, True), "manual": (FileKind.MANUAL, None)}
-# The fields of a 業務, by the file's field that says the same.
+# Maps a file's field to the activity's field that states the same fact.
 SHARED_FIELDS = {"scope": "subjects"} | {name: name for name in ("purpose", "items", "has_sensitive", "persons")}
 
 
@@ -25,7 +26,10 @@ def keeping_of(file: PersonalFileVersion) -> str:
 
 
 def facts_of(version: Version) -> dict[str, Any]:
-    """Under the names of the file's fields; `persons` is the count that is filed with it, else its newest."""
+    """Return the facts that an activity shares with its files, keyed by the file's field names.
+
+    For a file, `persons` is the count filed with the version, or else the file's newest count.
+    """
     if isinstance(version, ActivityVersion):
         sources = "、".join(version.collected_from_labels)
         note = f"（{version.collection_note}）" if version.collection_note else ""
@@ -38,7 +42,7 @@ def facts_of(version: Version) -> dict[str, Any]:
 
 
 def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
-    """What the fields of these names hold, those that are no column too."""
+    """Return the version's values for the form fields `names`, including fields that are not model columns."""
     if isinstance(version, ActivityVersion):
         files = files_of([version.activity_id]) if version.pk and "keeping" in names else []
         unsaid = "none" if version.is_searchable is False else ""
@@ -53,14 +57,21 @@ def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
 
 
 def is_same(one: object, other: object) -> bool:
-    """But for the order of ticks, blanks and the kind of line break, which a browser changes."""
+    """Return whether two form values are equal, ignoring the order of lists and differences in whitespace.
+
+    Browsers change the kind of line break.
+    """
     if isinstance(one, list) and isinstance(other, list):
         return {*one} == {*other}
     return str(one).split() == str(other).split()
 
 
 def carried(version: Version, before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
-    """The changed facts that `version` held as they were before, under the names of its own fields."""
+    """Return the new values of the facts that changed from `before` to `after` and still have the old value in
+    `version`.
+
+    The keys are the version's own field names.
+    """
     held = facts_of(version)
     changed = [name for name in held if is_same(held[name], before[name]) and not is_same(before[name], after[name])]
     if isinstance(version, ActivityVersion):
@@ -69,14 +80,18 @@ def carried(version: Version, before: Mapping[str, Any], after: Mapping[str, Any
 
 
 def current(rows: QuerySet[Any], identity: str) -> list[Any]:
-    """Of each 業務 or file that has not ended: its version under way, else the one in force or the first to begin."""
+    """Return one version of each activity or file in `rows` that has not ended.
+
+    That is its undecided version if it has one, else the one in force, else the first to begin. `identity` names the
+    attribute that identifies the activity or file.
+    """
     today = timezone.localdate()
     rows = rows.exclude(status=ActivityStatus.WITHDRAWN).filter(Q(valid_to=None) | Q(valid_to__gt=today))
     return list({getattr(one, identity): one for one in rows.order_by(F("valid_from").desc(nulls_last=True))}.values())
 
 
 def files_of(activities: Iterable[int]) -> list[PersonalFileVersion]:
-    """The current versions of the files that these 業務 use, oldest file first."""
+    """Return the current versions of the files that the given activities use, oldest file first."""
     rows = PersonalFileVersion.objects.filter(is_published_copy=False)
     linked = rows.filter(activity_links__activity__in=list(activities), activity_links__is_linked=True)
     serving = set(linked.values_list("pk", flat=True))
@@ -87,7 +102,7 @@ def files_of(activities: Iterable[int]) -> list[PersonalFileVersion]:
 
 
 def related_to(version: Version) -> list[Version]:
-    """The files of a 業務; the 業務 of a file, and then their other files."""
+    """Return the current versions of an activity's files, or of a file's activities followed by their other files."""
     if isinstance(version, ActivityVersion):
         return [*files_of([version.activity_id])]
     activities = current(ActivityVersion.objects.filter(activity__in=version.activities), "activity_id")

@@ -1,4 +1,4 @@
-"""What the clerk, the head and the office are told of an activity and its files."""
+"""The warnings shown to the clerk, the department head and the office about the filing of an activity and its files."""
 
 from collections.abc import Iterator, Sequence
 
@@ -11,7 +11,7 @@ from registry.file_register.models import PersonalFileVersion
 from registry.filing.sheets.lines import Finding, FindingSpot, PlacedComment
 
 _PRINTS_NO_FILE = "業務登録票に「個人情報ファイル 無」と記載されます。"
-# By the fact that both sheets state: its cell on the activity's.
+# Maps each fact that both sheets state to its cell on the activity's sheet.
 _CELLS = {
     "purpose": "purpose",
     "scope": "subjects",
@@ -38,7 +38,7 @@ def findings_of(parts: Sequence[Version], comments: Sequence[PlacedComment]) -> 
 
 
 def _one_sided_mends(activity: Version, file: Version, comments: Sequence[PlacedComment]) -> Iterator[Finding]:
-    """A file's cell was mended after a comment, and the activity still says what the reviewer objected to."""
+    """Yield a warning for each commented cell that was fixed on the file while the activity still has the old text."""
     asked = questions_of(file)
     for placed in comments:
         if placed.tab != tab_of(file) or not placed.is_mended or placed.field not in asked:

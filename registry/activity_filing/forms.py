@@ -1,4 +1,4 @@
-"""The editors' forms, cut down to the questions of a page."""
+"""Adapts the edit forms of activities and files to the questions of one page."""
 
 from collections.abc import Collection, Mapping, Sequence
 
@@ -33,7 +33,7 @@ _NOBODY = ("なし", "無し", "ない", "無")
 
 
 class PersonsField(forms.CharField):
-    """Cleans to the spelling in which a file's count is stored."""
+    """A field for a count of persons, normalized to the spelling in which a file's count is stored."""
 
     def to_python(self, value: object) -> str:
         text = super().to_python(value)
@@ -44,7 +44,10 @@ class PersonsField(forms.CharField):
 
 
 class RecipientsField(forms.CharField):
-    """The 単票 prints an empty value as none, so the clerk has to say なし."""
+    """A field for a file's regular recipients, which cleans "none" (なし) to an empty string.
+
+    The file entry (単票) prints an empty value as none, so the clerk has to enter なし explicitly.
+    """
 
     def clean(self, value: object) -> str:
         text: str = super().clean(value)
@@ -61,7 +64,7 @@ def inclusion_field(label: str) -> forms.TypedChoiceField:
 
 
 def text_of(version: Version, question: Question) -> str:
-    """The answer as a person reads it."""
+    """Return the version's answer to the question as display text."""
     if question.key == "business":
         return "、".join(names_of(version.activities).values()) if isinstance(version, PersonalFileVersion) else ""
     if custom_values.is_custom(question.key):
@@ -95,7 +98,8 @@ def applies(question: Question, version: Version) -> bool:
         return bool(version.replaces_id) and not version.valid_from
     if question.key == "my_number":
         return version.has_my_number is not None and not version.valid_from
-    if question.key in ("start", "file_start") and version.valid_from:  # one that is to come is moved, not changed
+    # a future start is rescheduled, not changed here
+    if question.key in ("start", "file_start") and version.valid_from:
         return version.valid_from <= timezone.localdate()
     return question.when != "new" or kind_of(version) is FILE or (features.is_on("files") and is_new(version))
 
@@ -109,9 +113,10 @@ def ask(
     in_rows: bool = False,
     known: Collection[str] = (),
 ) -> list[Block]:
-    """Word the fields of `form` as the questions of a cell, or `in_rows` as those of a page.
+    """Set up the fields of `form` for the questions `asked`, and return a `Block` for each question that applies.
 
-    `is_strict`: what is needed may not be left for later, unless it is `known` from the 業務.
+    The fields are labeled for a single cell, or with `in_rows` for a page of questions. With `is_strict`, the answers
+    needed for submission are required at once, except those already `known` from the activity.
     """
     asked = [one for one in asked if applies(one, version)]
     asked = [question for question in asked if question.key in form.fields or not custom_values.is_custom(question.key)]
@@ -147,7 +152,10 @@ def ask(
 
 
 def _ask_yes_or_no(form: ProjectModelForm, version: Version, name: str, words: Sequence[str], is_strict: bool) -> None:
-    """The column defaults to False, which is not served as the answer of a draft that was never saved."""
+    """Replace the boolean field `name` with yes/no radio buttons labeled `words`.
+
+    A new draft that was never saved starts unanswered, although the column defaults to False.
+    """
     unanswered = None if name == "invites_proposals" else False
     form.fields[name] = forms.TypedChoiceField(
         label=form.fields[name].label,
@@ -164,7 +172,7 @@ def _ask_yes_or_no(form: ProjectModelForm, version: Version, name: str, words: S
 def _block(form: forms.BaseForm, version: Version, question: Question, in_rows: bool) -> Block:
     fields = [form[name] for name in question.fields if name in form.fields]
     more = [form[name] for name in question.more if name in form.fields]
-    if custom_values.is_custom(question.key):  # its label and hint are a user's words, and stay as they are
+    if custom_values.is_custom(question.key):  # its label and hint were written by a user, so they are left unchanged
         return Block(question, "", fields, [])
     heading = "" if in_rows else question.word(*fields)
     if in_rows:
@@ -176,16 +184,19 @@ def _block(form: forms.BaseForm, version: Version, question: Question, in_rows: 
 
 
 def narrow(form: ProjectModelForm, blocks: Sequence[Block], *kept: str) -> None:
-    """Drop the fields that the page does not ask, so that their values stay as they are."""
+    """Remove the form's fields that are in neither `blocks` nor `kept`, so that their stored values stay unchanged."""
     names = {*kept, *(field.name for one in blocks for field in one.all_fields)}
     if getattr(form.instance, "has_other_number", False) and "number_as_printed" not in names:
-        names.add("number_as_printed")  # the model's refusal names it
+        names.add("number_as_printed")  # the model's ValidationError names this field
         form.fields["number_as_printed"].disabled = True
     form.fields = {name: field for name, field in form.fields.items() if name in names}
 
 
 def set_errors_aside(form: forms.BaseForm) -> list[forms.BoundField]:
-    """Let a half-done form be saved, and return the fields whose text it cannot save. A blank is saved as one."""
+    """Clear the form's field errors so that a half-done draft can be saved, and return the fields with invalid input.
+
+    A blank text field is saved as blank. Errors on `lock` and `department` are kept.
+    """
     faulty = []
     for name in form.errors.keys() & form.fields.keys() - {"lock", "department"}:
         del form.errors[name]
@@ -197,14 +208,20 @@ def set_errors_aside(form: forms.BaseForm) -> list[forms.BoundField]:
 
 
 def unstorable(form: forms.BaseForm) -> list[forms.BoundField]:
-    """Return the fields that would not open as they stand: their columns cannot tell なし or no from no answer."""
+    """Return the fields whose input would be lost on saving and reopening the draft.
+
+    Their columns cannot distinguish "none" (なし) or "no" from no answer.
+    """
     choices = [form[name] for name in ("has_ordinance_sensitive", "invites_proposals") if name in form.fields]
     nobody = [form["recipients"]] if "recipients" in form.fields and form["recipients"].data in _NOBODY else []
     return [*(field for field in choices if field.data != "True"), *nobody]
 
 
 def restore(form: forms.BaseForm, unread: Mapping[str, object]) -> None:
-    """Show what a paused page held. Its なし, no or open choice gives way to what the sheet has got since."""
+    """Set the form's initial values to the input that could not be saved when the page was paused.
+
+    A paused "none" (なし), "no" or blank does not replace a value that the draft has gained since.
+    """
     for name in form.fields:
         key = form.add_prefix(name)
         if key in unread and not (unread[key] in (None, "", "False", *_NOBODY) and form.initial.get(name)):
@@ -212,7 +229,7 @@ def restore(form: forms.BaseForm, unread: Mapping[str, object]) -> None:
 
 
 def activity_field(user: User) -> forms.ModelChoiceField:
-    """The 業務 for which `user` may file a file, also those that are not registered yet."""
+    """Return a field for choosing an activity for which `user` may file a personal file, even an unregistered one."""
     own = rules.permitted(ActivityVersion.objects.all(), user, "view_activityversion")
     own = own.filter(department__in=rules.permitted(Department.objects.all(), user, "create_personal_file"))
     own = own.only("name", "activity", "valid_to").order_by("name")
@@ -221,7 +238,10 @@ def activity_field(user: User) -> forms.ModelChoiceField:
 
 
 class SubjectForm(ProjectForm):
-    """変更する: which 業務, file or 記録票. Its choices are the URLs of their pages."""
+    """The form for choosing which activity, file or record (記録票) to change (変更する).
+
+    Each choice's value is the URL of the page that starts the change.
+    """
 
     subject = forms.ChoiceField(label="変更する業務・個人情報ファイル")
 

@@ -1,4 +1,4 @@
-"""What a user left unsaved in the former editors of an activity and its files, on their sheet."""
+"""Shows, on the sheet of an activity or a file, the input that a user left unsaved in an earlier release's editor."""
 
 from collections.abc import Iterable
 from copy import copy
@@ -26,7 +26,10 @@ def _by_editor(drafts: Iterable[Version]) -> dict[str, Version]:
 
 
 def unsaved_text(user: User, drafts: list[Version]) -> legacy_buffers.UnsavedText | None:
-    """`drafts` are the parts of one filing that `user` may edit."""
+    """Return the input that `user` left unsaved for `drafts` in an earlier release's editor, or None.
+
+    `drafts` are the parts of one filing that `user` may edit.
+    """
     editors = _by_editor(drafts)
     buffers = legacy_buffers.buffers_of(user, editors)
     if not buffers:

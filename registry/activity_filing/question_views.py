@@ -66,7 +66,7 @@ _ASKED_ANEW = {
 
 
 class QuestionsView(ServiceFormView):
-    """A form that is drawn as questions."""
+    """Base view for an activity's or a file's form that is rendered as blocks of questions."""
 
     kind = ACTIVITY
     success_message = ""
@@ -74,14 +74,15 @@ class QuestionsView(ServiceFormView):
 
 
 class PageView(QuestionsView):
-    """All questions of a sheet. Those of a 業務's file are a second form on its page."""
+    """Base view for a page with all questions of a sheet. An activity's page has a second form for its file."""
 
     template_name = "file_register/interview_page.html"
     groups: list[Group[Question]]
     copy_note = ""
     file_form: ProjectModelForm | None = None
     file_blocks: Sequence[Block] = ()
-    restored: Mapping[str, object] = {}  # what the last 保存して中断 could not write into the sheets
+    # input that the last "save and pause" (保存して中断) could not store in the drafts
+    restored: Mapping[str, object] = {}
     faulty: Sequence[BoundField] = ()
     unread: Sequence[BoundField] = ()
 
@@ -128,7 +129,7 @@ class PageView(QuestionsView):
         forms.narrow(form, self.file_blocks)
         form.fields["name"].required = False
         for field in form.fields.values():
-            field.show_hidden_initial = True  # only what was typed on this page replaces an answer of the file
+            field.show_hidden_initial = True  # only what was entered on this page replaces an answer of the file
         self.groups += groups
 
     @property
@@ -144,7 +145,7 @@ class PageView(QuestionsView):
                 self.unread += self._typed_about_file(self.file_form)
             if not form.cleaned_data.get("name", not self.creates):
                 form.cleaned_data["name"] = UNNAMED
-                self.draft_name = ""  # two such drafts are not of the same name
+                self.draft_name = ""  # two unnamed drafts do not count as having the same name
         return all(one.is_valid() for one in saved)
 
     def _typed_about_file(self, form: BaseForm) -> list[BoundField]:
@@ -161,7 +162,12 @@ class PageView(QuestionsView):
         return typed if typed or goes_on(self.request) else None
 
     def following_url(self, version: Version) -> str:
-        """The 業務 may not know all that a file has left to it. A further file has its own page."""
+        """Remember the input that could not be saved, and return the URL to go to after saving the page.
+
+        That is the home page after a pause. Otherwise it is the version's own questions if answers are missing (the
+        activity may not supply all that a file left blank), then a further file's questions, then the confirmation
+        page.
+        """
         unread = {field.html_name: field.data for field in self.unread}
         if unread or self.restored:
             keep_unread(self.request, url_for("answer", version), unread, [str(field.label) for field in self.faulty])
@@ -183,7 +189,7 @@ class PageView(QuestionsView):
 
 
 class CreateActivityView(PageView):
-    """The page before there is a draft."""
+    """The page of questions that creates the draft of a new activity."""
 
     form_class: Any = CreateActivityForm
     form_takes = {"actor": "user"}
@@ -201,7 +207,8 @@ class CreateActivityView(PageView):
 
     def get_form(self, form_class: type[ProjectModelForm] | None = None) -> ProjectModelForm:
         form: ProjectModelForm = super().get_form(form_class)
-        if len(self.own) == 1 and Role.OFFICE not in self.user.roles_today:  # which may add a 課 here
+        # the office may add a section here, so it needs the field
+        if len(self.own) == 1 and Role.OFFICE not in self.user.roles_today:
             form.fields["department"].widget = HiddenInput()
             form.initial["responsible"] = form.initial.get("responsible") or self.own[0].head_title
         has_activity = False
@@ -237,7 +244,10 @@ class CreatePersonalFileView(CreateActivityView):
 
 
 class VersionView(QuestionsView):
-    """The questions about a stored version. Its form edits a copy, so that a refused page shows what is stored."""
+    """Base view for questions about a stored version.
+
+    Its form edits a copy, so that a page with errors still shows the stored values.
+    """
 
     object: Version
 
@@ -249,7 +259,7 @@ class VersionView(QuestionsView):
 
 
 class AnswerView(PageView, VersionView):
-    """The page of a draft."""
+    """The page with all questions of an existing draft."""
 
     service = services.answer_page
 
@@ -276,7 +286,7 @@ class AnswerView(PageView, VersionView):
 
 
 class ResumeView(PageMixin, View):
-    """To where the draft goes on; to its page for those who cannot edit it now."""
+    """Redirects to where work on a draft resumes, or to the entry's own page if the user cannot submit the draft."""
 
     kind = ACTIVITY
 
@@ -292,7 +302,7 @@ class ResumeView(PageMixin, View):
 
 @require_safe
 def choose_change(request: SignedInRequest) -> HttpResponse:
-    """変更する, from the home."""
+    """Let the user choose which activity, file or record to change (変更する), and redirect to its change page."""
     form = forms.SubjectForm(request.GET or None, request.user)
     if form.is_valid():
         return redirect(form.cleaned_data["subject"])

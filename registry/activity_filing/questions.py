@@ -1,4 +1,4 @@
-"""What the page of a 業務 or a file asks, and where a draft goes on."""
+"""The questions for filing an activity or a file, and the page on which work on a draft continues."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -26,16 +26,19 @@ from registry.filing.states import UNNAMED, ActivityStatus
 
 @dataclass(frozen=True, eq=False)
 class RegisterKind:
-    """`code` ends the names of its routes."""
+    """The settings of the filing pages that differ between activities and files.
+
+    `code` is the suffix of their URL names.
+    """
 
     code: str
     short: str
     sheet: str
-    heading: str  # of its page of questions
+    heading: str  # the heading of its page of questions
     print_route: str
     model: Any
     fields: Sequence[EntryField]
-    form: type[ProjectModelForm]  # of a draft
+    form: type[ProjectModelForm]  # the form that edits a draft
 
 
 QUESTIONS = read_questions("filing", Question)
@@ -72,14 +75,17 @@ def custom_questions(version: Version) -> list[Question]:
 
 
 def groups_of(version: Version, key: str = "") -> list[Group[Question]]:
-    """The municipality's custom fields come last. `key` names other groups than those of its kind."""
+    """Return the groups of questions for the version, with the municipality's custom fields last.
+
+    `key` selects other groups than those of the version's kind.
+    """
     kind = kind_of(version)
     groups = GROUPS[key or kind.code]
     return [*groups, Group(f"{kind.short}の独自項目", custom_questions(version), column=2, opens=groups[-1].opens)]
 
 
 def url_for(verb: str, version: Version, *args: str) -> str:
-    """Of the route that does `verb` to this kind."""
+    """Return the URL of the route `<verb>_activity` or `<verb>_personal_file` for the version."""
     return reverse(f"{verb}_{kind_of(version).code}", args=[version.pk, *args])
 
 
@@ -92,12 +98,15 @@ def label_of(version: Version) -> str:
 
 
 def is_new(version: Version) -> bool:
-    """Whether it is a first draft."""
+    """Return whether the version is an entry's first and is not registered yet."""
     return version.status != ActivityStatus.REGISTERED and not version.replaces_id
 
 
 def needed_of(version: Version) -> list[str]:
-    """The fields without which a page is not left. A new 業務 must say what its file is drafted from."""
+    """Return the names of the fields that must be filled in before the user can continue from the page of questions.
+
+    A new activity also needs the fields from which its file is drafted.
+    """
     custom = [field.name for field in custom_values.required_fields(version)]
     if kind_of(version) is FILE:
         return [*required_on(timezone.localdate()), *custom]
@@ -105,7 +114,7 @@ def needed_of(version: Version) -> list[str]:
 
 
 def lacks_keeping(version: Version) -> bool:
-    """Whether nobody has said yet if this new 業務 has a file."""
+    """Return whether the version is a new activity for which nobody has answered yet whether it has a file."""
     is_unsaid = isinstance(version, ActivityVersion) and version.is_searchable is None
     return is_unsaid and is_new(version) and features.is_on("files")
 
@@ -115,7 +124,7 @@ def drafts_of(version: Version) -> list[Version]:
 
 
 def companion_of(version: Version) -> PersonalFileVersion | None:
-    """Return the new file that is asked about on the page of this 業務."""
+    """Return the draft of the new file whose questions are on this activity's page, or None."""
     parts = drafts_of(version) if version.pk and kind_of(version) is ACTIVITY else []
     return next((part for part in parts if isinstance(part, PersonalFileVersion) and is_new(part)), None)
 
@@ -135,17 +144,21 @@ def _is_awaited(version: Version) -> bool:
 
 
 def awaited_url(drafts: Iterable[Version]) -> str:
-    """Return the page of the first draft with open questions, if any."""
+    """Return the URL of the questions of the first draft that still needs answers, or ""."""
     return next((url_for("answer", draft) for draft in drafts if _is_awaited(draft)), "")
 
 
 def check_url(version: Version) -> str:
-    """Of 回答の確認."""
+    """Return the URL of the page on which the filing's answers are checked and submitted (回答の確認)."""
     return url_for("submit", next(iter(drafts_of(version)), version))
 
 
 def resume_url(version: Version) -> str:
-    """The page with open questions, else 回答の確認, where a returned draft, a change and a 廃止 open."""
+    """Return the URL at which work on the draft resumes: the first page with open questions, else the confirmation
+    page.
+
+    A returned draft, a change and an abolition (廃止) always open on the confirmation page (回答の確認).
+    """
     drafts = [] if version.return_reason or version.replaces_id else drafts_of(version)
     if drafts and (file := companion_of(drafts[0])) and _is_awaited(file):
         return url_for("answer", drafts[0])

@@ -1,4 +1,4 @@
-"""An activity and its files are handed on, approved, registered and returned on their sheets."""
+"""The pages on which an activity and its files are submitted, approved, registered and returned, on their sheets."""
 
 from copy import copy
 from functools import cached_property
@@ -43,7 +43,7 @@ from registry.filing.views.review import ReviewView
 
 
 class EntryFilingView(NumberOfferView, FilingView):
-    """A step of an activity with the files that are filed with it, or of a file alone."""
+    """Base view for a step in the filing of an activity with its accompanying files, or of a file alone."""
 
     object: Version
     kind = ACTIVITY
@@ -75,7 +75,10 @@ class EntryFilingView(NumberOfferView, FilingView):
         return lines + approval_lines(lead, hands_on=[submit], approves=approve, returns=[send_back])
 
     def get_filing(self, tab: str) -> Filing:
-        """A file that was drafted later may be a step behind its activity, and is then only read."""
+        """Return the filing's sheets, comments and warnings for display, with `tab` selected.
+
+        A file that was drafted later may be a step behind its activity, and cannot be commented on then.
+        """
         parts = self.parts
         is_review = self.object.status in HANDED_ON
         submission = self.get_submission()
@@ -113,7 +116,10 @@ class EntryFilingView(NumberOfferView, FilingView):
 
 
 class SubmitView(EntryFilingView, HandOnView):
-    """The only officer hands nothing on: they name the 決裁 on paper, register and publish here."""
+    """The page on which a filing is checked and submitted.
+
+    An officer who works alone instead records the paper approval (決裁), registers and publishes here.
+    """
 
     request: SignedInRequest
     service: Any = transitions.hand_on
@@ -141,7 +147,7 @@ class SubmitView(EntryFilingView, HandOnView):
             return self.form_invalid(form)
 
     def hand_on(self, form: BaseForm) -> Version:
-        if self.is_alone:  # on a copy: after a refusal the page shows the draft
+        if self.is_alone:  # pass a copy, so that the page still shows the draft after an error
             on_paper = sent_approval(self.request)
             return transitions.complete(copy(self.object), actor=self.user, on_paper=on_paper, **form.cleaned_data)
         return self.call_service()
@@ -157,7 +163,7 @@ class SubmitView(EntryFilingView, HandOnView):
         return self.get_back_url()
 
     def get_button(self) -> tuple[str, str]:
-        """Its label, and what follows."""
+        """Return the submit button's label, and the sentence that explains what pressing it does."""
         if self.is_alone:
             return "登録", "紙の決裁を記録し、登録します。"
         charges = self.user.assignments_for(f"approve_{self.kind.code}")

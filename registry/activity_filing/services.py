@@ -1,4 +1,6 @@
-"""Saves the answers through the services of both registers, and carries them to what said the same."""
+"""Saves the answers about an activity or a file, and carries changed facts over to related entries with
+the same text.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
@@ -49,12 +51,12 @@ def may_change(actor: Actor, version: Version) -> bool:
 def start_file(
     *, department: Department, values: Mapping[str, Any], used_by: Sequence[Activity], actor: Actor
 ) -> PersonalFileVersion:
-    """A file's draft, with what its first 業務 says where `values` are silent."""
+    """Create a file's draft, filling what `values` leaves blank from the first activity in `used_by`."""
     given = _with_kind(values)
     for activity in current(ActivityVersion.objects.filter(activity__in=used_by[:1]), "activity_id"):
         facts = facts_of(activity)
         if activity.sensitive_label != regime.on(timezone.localdate()).sensitive_data:
-            del facts["has_sensitive"]  # it answers another question
+            del facts["has_sensitive"]  # the activity answered under another legal definition of sensitive data
         given = facts | {name: value for name, value in given.items() if value not in ("", None)}
     file = create_personal_file(department=department, values=given, activities=used_by, actor=actor)
     _count(file, given.get("persons", ""), actor)
@@ -70,9 +72,10 @@ def answer_questions(
     actor: Actor,
     followers: Sequence[Version] | None = None,
 ) -> list[Version]:
-    """Save answers of a draft, and return what followed it. Raises what the editors' services do.
+    """Save answers to a draft, carry changed facts over to `followers`, and return the followers' changed drafts.
 
-    Unless `followers` are named, a 業務 is followed by its files, and a file by nothing.
+    If `followers` is None, an activity's are those of its files that the actor may change, and a file has none. Raises
+    what `edit_activity` and `edit_personal_file` raise.
     """
     before = facts_of(version)
     if "starts_on" in values:
@@ -105,7 +108,10 @@ def answer_page(
     lock: int,
     actor: Actor,
 ) -> None:
-    """`answer_questions`, and then `file_values` on the file of a 業務. An emptied answer is that of the 業務."""
+    """Save a page of answers to the draft, and then `file_values` to the new file that is filed with the activity.
+
+    A blank answer for the file takes the activity's value. None for `file_values` skips the second step.
+    """
     answer_questions(version, values=values, lock=lock, actor=actor)
     version.refresh_from_db()
     if file_values is not None and (file := companion_of(version)):
@@ -121,9 +127,12 @@ def answer_page(
 def answer_cell(
     version: Version, *, values: Mapping[str, Any], followers: Sequence[Version], actor: Actor
 ) -> list[Version]:
-    """`answer_questions` on the draft as it is now, whoever has saved another cell. The caller guards this one.
+    """Save one cell's answers to the current draft, even if other cells were saved meanwhile.
 
-    A file's activities are lines, which no column shows. Any save since the `lock` in `values` refuses them.
+    Return the changed followers.
+
+    The caller checks this cell for conflicts. A file's activities are separate rows that the check cannot see, so they
+    are rejected after any save since the `lock` in `values`.
     """
     version = lock_and_authorize(version, actor, f"edit_{kind_of(version).code}")
     lock = values["lock"] if "activities" in values else version.lock
@@ -143,12 +152,18 @@ def change_cell(
     actor: Actor,
     starts_on: date | None = None,
 ) -> tuple[Version, list[Version]]:
-    """Return the draft of a change with `values`, and the drafts of the `followers` that held a value which changes.
+    """Start a change of the registered `version` with `values`, and carry it over to `followers` that had the old
+    value.
 
-    `values` were typed over the text of `version`. Raises as `version_to_change`.
+    Return the draft and the followers' drafts. If only a file's count of persons changes, and not from a future date,
+    it is recorded directly and `(version, [])` is returned.
+
+    `values` were entered over the text of `version`. Raises StaleEdit, or OtherVersion if the version in force on
+    `starts_on` has other text there.
     """
     version = lock_and_authorize(version, actor, f"revise_{kind_of(version).code}")
-    retyped = [name for name in values if name not in ("has_sensitive", "has_my_number")]  # these are asked afresh
+    # these two are always answered again
+    retyped = [name for name in values if name not in ("has_sensitive", "has_my_number")]
     version_to_change(version, lock=lock, starts_on=starts_on, read_cell=lambda read: answers_of(read, retyped))
     day = starts_on or version.valid_from
     followers = [timeline_of(one).base(one, max(day or date.min, timezone.localdate())) for one in followers]
@@ -162,7 +177,10 @@ def change_cell(
 
 
 def _is_plain_count(values: Facts, followers: Sequence[Version], day: date | None) -> bool:
-    """A count that holds already is no 変更 of a file, unless its activity changes with it."""
+    """Return whether only a file's count of persons changes, not from a future `day`, and no activity changes with it.
+
+    Such a count is recorded without filing a change (変更).
+    """
     if values.keys() != {"persons"} or any(isinstance(follower, ActivityVersion) for follower in followers):
         return False
     return day is None or day <= timezone.localdate()
@@ -171,7 +189,11 @@ def _is_plain_count(values: Facts, followers: Sequence[Version], day: date | Non
 def _carry(
     source: Version, before: Facts, after: Facts, followers: Iterable[Version], reason: str, actor: Actor
 ) -> list[Version]:
-    """`followers`: a 業務 before the files, which then travel with it."""
+    """Apply the facts that changed from `before` to `after` to the `followers` that had the old values; return their
+    drafts.
+
+    In `followers`, an activity must come before the files, whose changes are then filed with it.
+    """
     drafts = []
     lead = source if isinstance(source, ActivityVersion) else None
     for follower in followers:
@@ -192,7 +214,7 @@ def _carry(
 def _change(
     version: Version, values: Facts, reason: str, lead: ActivityVersion | None, actor: Actor, day: date | None
 ) -> Version:
-    """Return its draft with `values`."""
+    """Save `values` to the version and return it. For a registered version, first create the draft of a change."""
     if version.status == ActivityStatus.REGISTERED and isinstance(version, ActivityVersion):
         version = activities.revise_activity(version, reason=reason, actor=actor, starts_on=day)
     elif version.status == ActivityStatus.REGISTERED and isinstance(version, PersonalFileVersion):
@@ -231,7 +253,10 @@ def _file_name(activity: Version) -> str:
 
 
 def _coming_start(activity: ActivityVersion) -> PartialDate:
-    """The start of an activity that is running already does not tell since when a file is held."""
+    """Return the activity's start date if it is not in the past, or else a blank date.
+
+    The start of an activity that is already running does not show since when a file has been held.
+    """
     start: PartialDate = activity.started_on
     if start.end and start.end >= timezone.localdate():
         return start
@@ -239,7 +264,7 @@ def _coming_start(activity: ActivityVersion) -> PartialDate:
 
 
 def _move_change(version: Version, day: date | None, actor: Actor) -> None:
-    """The changes of one filing are registered from one day."""
+    """Set the start date of the other changes in the version's filing to `day`, since all take effect together."""
     for part in transitions.parts_of(version):
         if part != version and part.replaces_id and may_change(actor, part):
             _save(part, {"starts_on": day}, part.lock, actor)
@@ -253,7 +278,10 @@ def _move_starts(activity: ActivityVersion, former_start: PartialDate, actor: Ac
 
 
 def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
-    """Draft the file of a 業務 in which a person can be looked up, and withdraw the drafts of one in which not."""
+    """Apply the answer on how the activity keeps its data (保有の方法) to the activity and its new files.
+
+    If persons can be looked up, draft a file or update the drafted file's kind. If not, withdraw the new files.
+    """
     is_searchable = None if keeping == "unconfirmed" else keeping in KEEPING
     if is_searchable != activity.is_searchable:
         activity.store_as(actor, action="edit_activity", is_searchable=is_searchable)

@@ -1,4 +1,4 @@
-"""Which other sheets an answer fills, so that its question can say so before it is saved."""
+"""Finds the other sheets that an answer is copied to, so that its question can say so before it is saved."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -19,12 +19,15 @@ from registry.filing.timeline import timeline_of
 
 @dataclass(frozen=True)
 class Follower:
-    """A sheet that says the same, in the cell that `label` names. `is_open`: the user may change it now."""
+    """A related activity or file whose sheet has the same answer, in the cell that `label` names.
+
+    `is_open` is whether the user may change it now.
+    """
 
     version: Version
     label: str
     is_open: bool
-    is_sibling: bool  # two files of one activity often have the same words, and yet hold different data
+    is_sibling: bool  # two files of one activity often have the same text but contain different data
 
 
 def visible_relatives(version: Version, user: User) -> list[Version]:
@@ -48,7 +51,7 @@ def followers_of(version: Version, question: Question, user: User) -> list[Follo
 
 
 def sharing_note(version: Version, question: Question, followers: list[Follower]) -> str:
-    """Return the line beside the question's field."""
+    """Return the note beside the question's field that says which other sheets the answer will or cannot update."""
     filled = [follower.label for follower in followers if follower.is_open and not follower.is_sibling]
     closed = [follower.label for follower in followers if not follower.is_open]
     note = _drafted_files_note(version, question)
@@ -60,11 +63,11 @@ def sharing_note(version: Version, question: Question, followers: list[Follower]
 
 
 def shared_fact(version: Version, question: Question) -> str:
-    """Return the question's key in `facts_of`, or nothing where its answer stays on this sheet."""
+    """Return the question's key in `facts_of`, or "" if its answer is not shared with other sheets."""
     if isinstance(version, ActivityVersion):
         names = SHARED_FIELDS | {"collection_method": "collected_from"}
         return next((fact for fact, name in names.items() if name in question.fields), "")
-    # A new file narrows what it took from its activity, but after a return it is mended.
+    # Edits to a new file only narrow what it copied from its activity. After a return they are fixes, which are shared.
     if is_new(version) and not version.return_reason:
         return ""
     return next((fact for fact in [*SHARED_FIELDS, "collection_method"] if fact in question.fields), "")

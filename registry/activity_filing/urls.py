@@ -1,4 +1,4 @@
-"""The same pages for a 業務 and for a file, each among its own register's."""
+"""The URLs of the filing pages, generated once for activities and once for files, each under its register's prefix."""
 
 from django.urls import URLPattern, path
 

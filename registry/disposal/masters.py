@@ -1,4 +1,4 @@
-"""The master of retention."""
+"""Registers the master data page for the retention period (保存年限) of each kind of record."""
 
 from nerima_core.administration.master_data.registry import Group, Master, register
 from registry.disposal.models import KindRetention

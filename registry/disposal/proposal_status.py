@@ -1,4 +1,4 @@
-"""What a proposal's page says once its 保存年限 has run out and the 廃棄 is decided."""
+"""The note on a proposal's page that its retention period (保存年限) has expired and its disposal (廃棄) is decided."""
 
 from django.utils import timezone
 from django.utils.html import format_html
@@ -12,7 +12,10 @@ from registry.records.models import Proposal
 
 
 def disposal_of(user: User, proposal: Proposal) -> SafeString:
-    """The day, and whether files were destroyed; no query for a proposal under way."""
+    """Return HTML with the date of the proposal's disposal and the number of files destroyed, or "" if not disposed of.
+
+    Runs no query for a proposal that is still in progress.
+    """
     if proposal.status not in OVER:
         return SafeString("")
     items = DisposalItem.objects.filter(kind=CODE, document=proposal.pk, status=ItemStatus.DISPOSED)

@@ -1,4 +1,4 @@
-"""What waits of the yearly disposal."""
+"""The home page's tasks for the yearly disposal (廃棄) of expired documents."""
 
 from django.db.models import Exists, Q, QuerySet
 from django.db.models.functions import Coalesce
@@ -17,7 +17,10 @@ _UNCONFIRMED = Q(pk__in=DisposalItem.objects.unconfirmed().values("disposal"))
 
 @register
 class ListToDrawUp(TaskSource):
-    """Only drawing it up tells whether anything has run out, so the task comes each year once disposal is in use."""
+    """The task of drawing up this fiscal year's disposal list.
+
+    It appears every year once disposal is in use, because only drawing up the list shows whether anything has expired.
+    """
 
     code, title, order = "disposal_to_draw_up", "廃棄予定一覧の作成", 160
     verb, button, assumed_days = "廃棄予定一覧を作成する", "作成", 90
@@ -39,7 +42,7 @@ class ListToDrawUp(TaskSource):
 
 @register
 class PartsToConfirm(TaskSource):
-    """One task for each department, however many documents it has."""
+    """The task of confirming the documents on a disposal list: one for each department, however many it has."""
 
     code, title, order = "disposal_parts", "廃棄予定の文書の確認", 161
     verb = "廃棄予定の文書を確認する"
@@ -52,7 +55,10 @@ class PartsToConfirm(TaskSource):
     queryset = DisposalItem.objects.unconfirmed().first_of_each_part()
 
     def own_rows(self) -> QuerySet:
-        """The office may confirm for a department, but that does not wait for it."""
+        """Return only the items of the user's own departments.
+
+        The office may confirm for others, but that is not its task.
+        """
         return super().own_rows().filter(DisposalItem.owned_by(self.user.department_ids_today))
 
     def task(self, row: DisposalItem) -> Task:
@@ -75,7 +81,10 @@ class ListsUnderWay(TaskSource):
 
 @register
 class ListsWithoutDue(TaskSource):
-    """Releases before 0.5.0 drew up lists without one, and with a silent department the task to decide never comes."""
+    """The task of setting a confirmation deadline on a disposal list that has none.
+
+    Releases before 0.5.0 drew up such lists. If a department never answers, the task to decide them never appears.
+    """
 
     code, title, order = "disposals_without_due", "確認期限のない廃棄予定一覧", 162
     verb, button, form = "所管課の確認期限を設定する", "設定", "move_disposal_due"

@@ -1,4 +1,7 @@
-"""How a 個人情報ファイル stops fitting (`registry.consistency`). What the law asks of its entry is in `duties`."""
+"""The consistency check's rules for personal files (see `registry.activities.consistency`).
+
+What the law requires of a file's public entry is in `duties`.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
@@ -18,7 +21,7 @@ from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion, PublicEntry
 from registry.filing.states import UNDECIDED
 
-# Before the Act the registers asked for 要注意情報, which is another thing.
+# Before the Act, the registers recorded 要注意情報, which is defined differently from sensitive information.
 SENSITIVE_SINCE = next(one.first for one in regime.TABLE if one.regime is regime.Regime.ACT) or date.min
 ACTIVITIES_OF_FILE = RelatedVersions(
     "業務",
@@ -39,7 +42,7 @@ FILES_OF_ACTIVITY = RelatedVersions(
 
 
 class FileRule(Rule):
-    """A rule about a version, shown on the page of its file."""
+    """Base class for a consistency rule about a file's version, whose findings are shown on the file's page."""
 
     noun, model, case_field = "個人情報ファイル", PersonalFileVersion, "file"
     related = ["department__parent"]
@@ -51,7 +54,10 @@ class FileRule(Rule):
 
 @register
 class FilesOfAbolished(FileRule, Leftovers):
-    """The office abolishes a file that no activity uses any more; any other is changed by its department."""
+    """Finds the files that are still linked to an abolished activity.
+
+    The office abolishes a file that no activity uses any more. Any other file is changed by its department.
+    """
 
     code, relation, advice = "abolished-file", "利用する業務", ""
 
@@ -99,7 +105,10 @@ class FilesOfAbolished(FileRule, Leftovers):
 
 @register
 class FilesLeftAbolished(FileRule):
-    """The file was abolished with its activity: on the same day, or while that abolition stood. Only that is undone."""
+    """Finds the files that are still abolished although the abolition of their activity was undone.
+
+    A file counts if it was abolished with the activity: on the same date, or while that abolition was in effect.
+    """
 
     code, label, audited_in = "undone-abolition", "業務の廃止の取消し", "activities"
 
@@ -119,7 +128,10 @@ class FilesLeftAbolished(FileRule):
             yield Inconsistency(self, row, words, [row.valid_to], since, [undo], for_office=True, waits_for=OFFICE)
 
     def _undos(self) -> QuerySet:
-        """For a subquery: the history rows of such undos, for a file's last version."""
+        """Return a subquery, for a file's last version, of the history rows that undid its activity's abolition.
+
+        Only abolitions that the file's own abolition accompanied count.
+        """
         version, trail = OuterRef(OuterRef("pk")), ActivityVersion.history.all()
         entered = PersonalFileVersion.history.filter(id=version, action="abolish_personal_file").order_by("-history_id")
         abolition = trail.filter(
@@ -138,7 +150,7 @@ class FilesLeftAbolished(FileRule):
 
 
 class FileRelation(FiledRelation, FileRule):
-    """Of a file, on its page."""
+    """A consistency rule that compares a file with related entries or fields, and reports on the file's page."""
 
     identity = "file"
 

@@ -1,4 +1,4 @@
-"""個人情報ファイルの訂正と取消し: the pages."""
+"""The form and page for correcting (訂正) a mistake in a registered personal file."""
 
 from copy import copy
 from typing import Any, cast

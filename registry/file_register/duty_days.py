@@ -1,4 +1,4 @@
-"""The day on which a file's duty arose."""
+"""Works out the date on which a file's duty to publish, amend, rename or remove its public entry arose."""
 
 from datetime import date
 
@@ -11,7 +11,10 @@ from registry.file_register.models import FileCount, FilePolicy, PersonalFileVer
 
 
 def with_duty_days(versions: QuerySet, day: date) -> QuerySet:
-    """Add what `arose_on` reads to rows of `duties.with_facts`. A further change does not put a duty off."""
+    """Annotate a QuerySet from `duties.with_facts` with the dates that `arose_on` reads.
+
+    A further change of the file does not postpone a duty.
+    """
     begun = PersonalFileVersion.objects.filter(file=OuterRef("file"), valid_from__lte=day)
     days = begun.order_by("valid_from").values("valid_from")
     alike = days.filter(exclusions=OuterRef("exclusions"), is_withheld=OuterRef("is_withheld"))
@@ -33,7 +36,9 @@ def with_duty_days(versions: QuerySet, day: date) -> QuerySet:
 
 
 def _counted_since(size: Q, day: date) -> Subquery:
-    """Return the day since which all counts of the file have been of that size."""
+    """Return a subquery for the date since which all of the file's counts of persons have matched the
+    condition `size`.
+    """
     counts: QuerySet = FileCount.objects.as_of(day).filter(file=OuterRef("file"))
     later_others = counts.filter(day__gt=OuterRef("day")).exclude(size)
     return Subquery(counts.filter(size, ~Exists(later_others)).order_by("day").values("day")[:1])

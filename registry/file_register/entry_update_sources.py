@@ -1,4 +1,7 @@
-"""The fields of a file that copy a fact (`registry.entry_updates`): its 課 and 実施機関, and the three counters."""
+"""The fields of a file that copy a fact: its section and organ names, and the three service counters (窓口).
+
+See `registry.activities.entry_updates`.
+"""
 
 from collections.abc import Iterator, Mapping
 from contextlib import AbstractContextManager
@@ -25,7 +28,10 @@ from registry.filing.states import ActivityStatus
 
 
 class FileSource(CopiedFactSource):
-    """A file gets a version that is no 変更, and its public entry a 修正."""
+    """Base class for a fact that personal files copy.
+
+    An update gives the file a version that does not count as a change (変更), and its public entry an amendment (修正).
+    """
 
     register = FILES
 
@@ -39,13 +45,16 @@ class FileSource(CopiedFactSource):
 
 
 def _wards() -> list[tuple[datetime, Municipality]]:
-    """The municipality after each save, oldest first."""
+    """Return the time and the municipality's settings of each save of those settings, oldest first."""
     return [(row.history_date, row.instance.facts) for row in Ward.history.order_by("history_id")]
 
 
 @register
 class SectionNames(FileSource):
-    """After a split, or where a person worded the name, the file keeps its own duty 名称の変更."""
+    """Finds the files whose department, section name or organ name is outdated by a reorganization or renaming.
+
+    After a split, or where a person wrote the name freely, the file keeps its own renaming duty (名称の変更) instead.
+    """
 
     fields, reads, saved_in = ["section_name", "organ_name"], ["department_id"], [Department, Ward]
 
@@ -82,7 +91,11 @@ class SectionNames(FileSource):
 
 @register
 class Counters(FileSource):
-    """The policy's texts; where it has none for requests, the counter and address of the settings."""
+    """Finds the files that still name a former service counter (窓口).
+
+    The current texts come from the file policy. If it names no counter for requests, the counter and address in the
+    municipality's settings are used.
+    """
 
     fields, saved_in = COUNTERS, [FilePolicy, Ward]
 
@@ -107,7 +120,11 @@ class Counters(FileSource):
                 yield self.text(Cause("counter", since, "窓口の変更"), held, name, new)
 
     def _common_before_policy(self, name: str) -> set[str]:
-        """Before its first text, and before its last: files that were imported meanwhile have their own wording."""
+        """Return the text that most files had in the field `name` before the policy first set it, and before its latest
+        text.
+
+        The second matters because files imported in between have their own text.
+        """
         first_saves: dict[str, datetime] = {}
         for row in (one for one in self.trail if getattr(one, name)):
             first_saves.setdefault(getattr(row, name), row.history_date)
@@ -117,7 +134,9 @@ class Counters(FileSource):
 
     @staticmethod
     def _settings() -> tuple[str, set[str]]:
-        """What they give a new file, and all that they have given."""
+        """Return the request counter that the municipality's settings give a new file, and the keys of all past such
+        texts.
+        """
         saves = [(moment, ward) for moment, ward in _wards() if ward.address]
         if not saves:
             return "", set()
@@ -131,7 +150,11 @@ class Counters(FileSource):
 
 
 def _common_texts(name: str, moment: datetime, least: int = 1) -> set[str]:
-    """What most files had said by `moment`. It was the source while nothing was saved, as it is for a new file."""
+    """Return the normalized text that most files, and at least `least`, had in the field `name` before `moment`, as a
+    set.
+
+    While no setting was saved, that text served as the source, as it does for a new file.
+    """
     said = PersonalFileVersion.history.filter(history_date__lt=moment, status=ActivityStatus.REGISTERED)
     said = said.exclude(**{name: ""}).order_by()
     files, counts = Count("file_id", distinct=True), dict[str, int]()
@@ -143,7 +166,7 @@ def _common_texts(name: str, moment: datetime, least: int = 1) -> set[str]:
 
 @register
 class TransferredNames(FileSource):
-    """A transfer has written the new names; the public entries still have those before it."""
+    """Finds the transferred files whose public entry still shows the section name from before the transfer."""
 
     fields, reads = [], ["section_name", "replaces__section_name", "valid_from"]
 

@@ -1,4 +1,4 @@
-"""The module 個人情報ファイル簿."""
+"""Declares the public file register (個人情報ファイル簿) as a feature that can be switched off."""
 
 from nerima_core.organization.features import Module, register
 from nerima_core.organization.permissions import PARTS

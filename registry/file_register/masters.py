@@ -1,4 +1,4 @@
-"""The master of the personal information files."""
+"""Registers the master data page for the file policy: the service counters, and whether small files are published."""
 
 from django.utils import timezone
 
@@ -13,7 +13,11 @@ from registry.file_register.policy_forms import FilePolicyForm
 
 
 def _update_url(user: User) -> str:
-    """Whoever has moved a counter goes straight on to the files that name the old one."""
+    """Return the URL of the pending entry update for a changed counter, or "" if there is none or the user may not run
+    it.
+
+    This takes a user who has moved a counter straight to the files that name the old one.
+    """
     causes = queries.waiting(timezone.localdate()) if rules.may(user, "update_entries") else {}
     return next((cause.url for cause in causes if cause.code == "counter"), "")
 

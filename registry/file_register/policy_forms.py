@@ -1,4 +1,4 @@
-"""The form of 個人情報ファイルの方針, in which the publication of small files may stay undecided."""
+"""The form for the file policy (個人情報ファイルの方針), in which the publication of small files may stay undecided."""
 
 from django import forms
 
@@ -9,7 +9,7 @@ _ANSWERS = {_UNDECIDED: None, "True": True, "False": False}
 
 
 class _DecisionField(forms.ChoiceField):
-    """未確認 is an answer of its own, which is stored as null."""
+    """A yes/no field with a third answer, "not confirmed" (未確認), which is stored as null."""
 
     def prepare_value(self, value: object) -> str:
         if value is None:

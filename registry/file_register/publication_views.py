@@ -13,7 +13,9 @@ from registry.file_register.services import bulk_publishing
 
 
 class PublishMigratedFilesForm(StepForm):
-    """The day, and whether files without a known number of persons are published too."""
+    """The form for publishing all migrated files: the date, and whether to include files with an unknown count of
+    persons.
+    """
 
     on = WholeDateField(label="公表日", widget=forms.TextInput(attrs=ECHO), help_text="例：R5.4.1")
     with_undecided = forms.BooleanField(

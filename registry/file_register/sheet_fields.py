@@ -1,4 +1,4 @@
-"""Where each field of a 個人情報ファイル is printed, and which question asks for it."""
+"""Maps each field of a personal file to the cell in which it is printed and the question that prompts for it."""
 
 from registry.activities.sheet_fields import EntryField
 

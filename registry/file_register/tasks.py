@@ -1,4 +1,4 @@
-"""What waits of 個人情報ファイル: what was submitted or returned, and what the law still asks for (令第21条)."""
+"""The home page's tasks for personal files: filings to draft, approve or register, and legal duties (令第21条)."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -37,7 +37,7 @@ class Files(TaskSource):
 
 @register
 class FileDuties(Files):
-    """Those that the user can do."""
+    """Tasks for the files' outstanding public register duties that the user may carry out."""
 
     code, title, order = "file_duties", "個人情報ファイル", 90
     priority = Priority.PROMPT
@@ -51,13 +51,17 @@ class FileDuties(Files):
         return self.queryset.all()
 
     def rows(self) -> QuerySet:
-        """Mostly none waits, and reading what a duty shows takes three times the SQL of counting."""
+        """Return only the file versions with an outstanding duty.
+
+        Usually there is none, and loading a duty's details takes three times the SQL of counting.
+        """
         return duties.with_facts(self.queryset.all(), self.day).filter(duties.waiting(self.day))
 
     def read(self, rows: QuerySet) -> list[Owed]:
         versions = super().read(with_duty_days(rows, self.day))
         owed = [(version, duty) for version in versions if (duty := duties.judged(version, day=self.day)[1])]
-        # What one cause has outdated is one task of the office's.
+        # Drop the duties that an entry update covers: all entries outdated by one cause are a single task of the
+        # office.
         for kind, source in ((DutyKind.RENAME, SectionNames), (DutyKind.CORRECT, TransferredNames)):
             if any(duty.kind == kind for _, duty in owed):
                 together = taken_care_of(self.day, [source])
@@ -78,7 +82,7 @@ class FileDuties(Files):
 
 @register
 class FileDutiesOfTheOffice(FileDuties):
-    """For a department, those of its files that wait for the office."""
+    """Shows a department the public register duties of its files that the office has yet to carry out."""
 
     code, order, except_roles = "files_at_the_office", 91, [Role.OFFICE]
     counted_in = None
@@ -96,7 +100,9 @@ class FileDutiesOfTheOffice(FileDuties):
 
 @register
 class FilesToCount(Files):
-    """Without a number of persons, nobody knows whether a file must be published."""
+    """Tasks for the files with an unknown count of persons, without which nobody knows whether they must
+    be published.
+    """
 
     code, title, order = "uncounted_files", "本人の数が不明の個人情報ファイル", 91
     priority = Priority.HOUSEKEEPING
@@ -116,7 +122,7 @@ class FilesToCount(Files):
 
 @register
 class FilesWithoutActivity(Files):
-    """No 業務登録票 tells of them."""
+    """Tasks for the files that are linked to no activity, and so appear on no registration sheet (業務登録票)."""
 
     code, title, order = "unlinked_files", "業務のない個人情報ファイル", 91
     priority = Priority.HOUSEKEEPING
@@ -135,7 +141,10 @@ class FilesWithoutActivity(Files):
 
 
 class FiledFiles(Files):
-    """One that takes its step with its business has no task of its own."""
+    """Base class for tasks about a file's filing.
+
+    A file that is at the same step as its activity has no task of its own.
+    """
 
     queryset = PersonalFileVersion.objects.filter(Q(filed_with=None) | ~Q(filed_with__status=F("status")))
 

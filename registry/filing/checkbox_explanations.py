@@ -1,4 +1,7 @@
-"""A text that explains a box belongs to that box: it goes with the tick, and is asked anew for another box."""
+"""Ties an explanatory text field to its checkboxes.
+
+The text is cleared when they are unchecked, and must be entered again when others are checked.
+"""
 
 from collections.abc import Collection, Iterable, Mapping
 from copy import copy
@@ -10,13 +13,16 @@ from django.db.models import Model
 
 @dataclass(frozen=True)
 class Explanation:
-    """`boxes` gives, for each field of boxes, the values that the field `text` explains."""
+    """Links the text field named `text` to the checkboxes that it explains.
+
+    `boxes` maps each checkbox field's name to the values that call for the text.
+    """
 
     text: str
     boxes: Mapping[str, Collection[object]]
 
     def ticked(self, row: Model) -> set[tuple[str, object]]:
-        """Return the boxes of `row` that call for the text."""
+        """Return the (field name, value) pairs that are checked in `row` and call for the explanatory text."""
         return {(name, value) for name, codes in self.boxes.items() for value in _ticks(row, name) if value in codes}
 
 
@@ -26,14 +32,18 @@ def _ticks(row: Model, name: str) -> set[object]:
 
 
 def drop_unticked(row: Model, saved: Model, explanations: Iterable[Explanation]) -> None:
-    """Empty each text of `row` whose last box was ticked in `saved` and is no longer."""
+    """Reset each explanatory text of `row` that had a checked checkbox in `saved` and has none now."""
     for explanation in explanations:
         if explanation.ticked(saved) and not explanation.ticked(row):
             setattr(row, explanation.text, getattr(type(row), explanation.text).field.get_default())
 
 
 def clean_explanations(form: forms.ModelForm, explanations: Iterable[Explanation]) -> None:
-    """Call it in `clean`, while the form's instance still has the stored values."""
+    """Validate each explanatory text against its checkboxes.
+
+    A stored text is cleared when its checkboxes are unchecked, and must be entered again when others are checked. New
+    text without a checkbox is an error. Call this in `clean`, while the form's instance still has the stored values.
+    """
     given = form.cleaned_data
     stored = form.instance
     for explanation in explanations:
@@ -41,7 +51,7 @@ def clean_explanations(form: forms.ModelForm, explanations: Iterable[Explanation
         if name not in form.fields or not form.errors.keys().isdisjoint(explanation.boxes):
             continue
         field = form[name]
-        # The hidden initial value tells that the page has already emptied the field.
+        # The hidden initial value shows that the page has already emptied the field.
         was_emptied = field.html_initial_name in form.data
         field.field.show_hidden_initial = was_emptied
         if not given.get(name):

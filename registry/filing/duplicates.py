@@ -1,4 +1,4 @@
-"""Finds the entries that a new filing nearly equals."""
+"""Finds existing entries that a new filing may duplicate."""
 
 import re
 from collections.abc import Iterable

@@ -1,4 +1,7 @@
-"""The six registers' lists show what is accepted for a later day, apart from the rows that they count and export."""
+"""The base list view of the six registers, which shows versions that start in the future apart from the main rows.
+
+Those versions are not counted or exported with the rows.
+"""
 
 from typing import Any
 
@@ -15,10 +18,13 @@ _SHOWN = 10
 
 
 class RegisterListView(BatchListView):
-    """A subclass has a template that extends registry/register_list.html, and takes `?state=coming`."""
+    """Base view for a register's list, with a separate section for the versions that start in the future.
+
+    A subclass needs a template that extends registry/register_list.html, and must accept `?state=coming`.
+    """
 
     def get_coming(self) -> QuerySet | None:
-        """Return the coming versions that the search and the filters leave, or None where they are not asked for."""
+        """Return the future versions that match the search and the filters, or None if they are not to be shown."""
         raise NotImplementedError
 
     def describe_coming(self, version: Version) -> tuple[str, str, str]:
@@ -29,7 +35,7 @@ class RegisterListView(BatchListView):
         return super().get_frame(page) | {"coming": self._coming(page)}
 
     def _coming(self, page: ListPage) -> dict[str, object]:
-        # Seen from a past 基準日, everything since would be still to come.
+        # Skipped for a past as-of date (基準日), from which every later version would look like a future one.
         rows = self.get_coming() if self.day >= self.today else None
         if rows is None:
             return {}

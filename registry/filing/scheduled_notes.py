@@ -1,4 +1,4 @@
-"""What is registered for a day still to come, for the top of the page of a 業務, a file or a 記録票."""
+"""Notes about scheduled changes and abolitions, for the top of the page of an activity, a file or a record."""
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
@@ -15,7 +15,7 @@ class Labelled(Protocol):
 
 
 class Scheduled(NamedTuple):
-    """A sentence, and a link to the version that it speaks of."""
+    """A note about a scheduled change or abolition, with an optional link to the version that it mentions."""
 
     words: str
     url: str = ""
@@ -23,13 +23,15 @@ class Scheduled(NamedTuple):
 
 
 def version_name(version: VersionModel) -> str:
-    """How a message tells the versions of one 業務 or file apart: 「「収納に関する業務」の令和8年4月1日からの版」."""
+    """Return a name for the version in messages, such as 「収納に関する業務」の令和8年4月1日からの版."""
     when = f"{format_date(version.valid_from)}から" if version.valid_from else "手続中"
     return f"「{version}」の{when}の版"
 
 
 def on_its_day(version: VersionModel) -> str:
-    """The URL of a version, on a page that takes a 基準日."""
+    """Return the relative URL that shows the version on its entry's page, with its first day as the as-of date
+    (基準日).
+    """
     return f"?as_of={format_date(version.valid_from, 'short')}" if version.valid_from else "?"
 
 
@@ -41,10 +43,14 @@ def scheduled_changes[Version: VersionModel](
     differences: Callable[[Version, Version], Iterable[Labelled]],
     url_of: Callable[[Version], str] = on_its_day,
 ) -> list[Scheduled]:
-    """Of the page that shows `shown`. `differences` gives the fields in which two versions differ."""
+    """Return the notes on future changes for the page that displays the version `shown`.
+
+    `differences` gives the fields in which two versions differ.
+    """
     if shown.valid_from is None or shown.valid_from == shown.valid_to:
         return []
-    if shown.valid_to is not None and shown.valid_to <= today:  # what comes changes a later version
+    # `shown` has ended, so future changes concern a later version
+    if shown.valid_to is not None and shown.valid_to <= today:
         return []
     found = []
     if shown.valid_from > today:
@@ -61,5 +67,8 @@ def scheduled_changes[Version: VersionModel](
 
 
 def scheduled_abolition(on: date | None, today: date) -> list[Scheduled]:
-    """`on`: the first day without force."""
+    """Return a note about the abolition if it is after `today`, or else `[]`.
+
+    `on` is the first day no longer in force.
+    """
     return [Scheduled(f"廃止が登録されています。{format_date(on)}から効力を失います。")] if on and on > today else []

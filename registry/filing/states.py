@@ -14,5 +14,5 @@ class ActivityStatus(models.TextChoices):
 
 
 HANDED_ON = [ActivityStatus.AWAITING_HEAD, ActivityStatus.SUBMITTED]
-UNNAMED = "（名称未入力）"  # lists show it for a draft that was paused without a name
+UNNAMED = "（名称未入力）"  # shown in lists for a draft that was paused without a name
 UNDECIDED = [ActivityStatus.DRAFT, *HANDED_ON]

@@ -1,4 +1,4 @@
-"""How records and proposals stop fitting (`registry.consistency`)."""
+"""Consistency rules (台帳の点検) for records and proposals, built on `activities.consistency`."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -38,12 +38,12 @@ AUDITED_IN = {
     OUT_OF_PURPOSE.code: "uses",
     PROVISION.code: "provisions",
 }
-# Of a record's proposal. A home that has not read them keeps its misfits when any proposal takes a step.
+# Proposal columns that change at each step. Deferring them keeps a home page's cached inconsistencies valid.
 _STEP_COLUMNS = ["proposal__status", "proposal__lock", "proposal__return_reason", "proposal__late_reason"]
 
 
 class RecordRule(Rule):
-    """A rule about the records of one kind."""
+    """Base class for consistency rules that check the records of one kind."""
 
     related = ["proposal__department__parent", "transferred_to__parent"]
     columns: Sequence[str] = ["valid_from", "valid_to"]
@@ -61,16 +61,22 @@ class RecordRule(Rule):
         return f"{self.noun}：{row.shown_title}"
 
     def followers(self) -> QuerySet:
-        """For a subquery: the changes and ends of a row."""
+        """Return a subquery of the changes and ends that replace the outer row and are not cancelled."""
         followers: QuerySet = self.model.objects.filter(replaces=OuterRef("pk"), is_called_off=False).order_by()
         return followers
 
     def not_ended(self, day: date) -> Q:
-        """An end that was filed by `day` and has taken effect leaves nothing to do, even before its last day."""
+        """Return a filter that excludes records with an effective end filed by `day`.
+
+        Such a record needs no further action, even before its last day.
+        """
         return Q(~Exists(self.followers().filter(end_in_effect(), proposal__form_date__lte=day)))
 
     def offer_change(self, misfit: Inconsistency, *more: Remedy, ends_on: date | None = None) -> Inconsistency:
-        """It is settled by a 変更 or a 終了; a record has one of them under way at most."""
+        """Add links for ending or changing the record to the inconsistency, and return the inconsistency.
+
+        If a change or an end is already under way, say so instead, because a record can have only one at a time.
+        """
         row = misfit.row
         if row.is_being_changed:
             misfit.words += "変更または終了の案件が手続中です。"
@@ -85,7 +91,7 @@ class RecordRule(Rule):
 
 
 def _not_over(day: date) -> Q:
-    """In force on `day` or later."""
+    """Return a filter for versions that are in force on `day` or later."""
     return Q(valid_from__isnull=False, is_superseded=False) & (Q(valid_to=None) | Q(valid_to__gt=day))
 
 
@@ -137,7 +143,10 @@ for _kind in KINDS.values():
 
 
 class UsesOfAbolished(RecordsOfAbolished):
-    """A use whose providing activity is abolished; the using department ends it."""
+    """A rule that finds out-of-purpose uses whose providing activity is abolished.
+
+    The using department must end the use.
+    """
 
     field, relation, audited_in = "providing_activity", "提供する業務", "uses"
 
@@ -154,7 +163,10 @@ register(UsesOfAbolished)
 
 @register
 class ProposalsOfAbolished(Leftovers):
-    """Open proposals with a sheet that is still to take effect; one that has is a record."""
+    """A rule that finds undecided proposals with a pending sheet that names an abolished activity.
+
+    Sheets that have taken effect are checked by `RecordsOfAbolished`.
+    """
 
     code, noun, model, related = "abolished-proposal", "案件", Proposal, ["department__parent"]
     advice = "案件の取下げまたは記録票の修正が必要です。"
@@ -185,7 +197,10 @@ class ProposalsOfAbolished(Leftovers):
 
 
 class MissingCertificates(RecordRule):
-    """An outsourcing that is over, or went to another contractor, without the 返還・廃棄の証明書 of its own."""
+    """A rule that finds finished outsourcings without a certificate of data return or disposal (返還・廃棄の証明書).
+
+    When the work passes to another contractor, the former contractor needs its own certificate.
+    """
 
     code, label, audited_in, is_supervision = "certificate", "証明書が未登録", "outsourcings", True
     verb = "返還・廃棄の証明書を登録する"
@@ -197,7 +212,7 @@ class MissingCertificates(RecordRule):
 
     def rows(self, day: date) -> QuerySet:
         same = Q(partner_name=OuterRef("partner_name")) | Q(partner=OuterRef("partner"))
-        # What had long been over when the Act began is not raked up.
+        # Ignore outsourcings that ended long before the Act took effect.
         since = min(CRITERIA_CLOSED or day, day - timedelta(days=365))
         over: QuerySet = self.model.objects.filter(
             valid_to__gt=since, valid_to__lte=day, return_certificate_on__start="", is_superseded=False
@@ -231,7 +246,9 @@ class MissingCertificates(RecordRule):
             yield misfit
 
     def _next(self) -> QuerySet:
-        """The version that is in force after a row; a superseded one in between is skipped."""
+        """Return a subquery of the version that takes effect after the outer row, skipping a superseded one between
+        them.
+        """
         follows = Q(replaces=OuterRef("pk")) | Q(replaces__is_superseded=True, valid_from=OuterRef("valid_to"))
         versions: QuerySet = self.model.objects.filter(outsourcing=OuterRef("outsourcing"), is_superseded=False)
         return versions.filter(follows, valid_from__isnull=False).order_by()
@@ -241,13 +258,13 @@ register(MissingCertificates, OUTSOURCING)
 
 
 def partner_names(record: Any, book: PartnerBook) -> list[str]:
-    """Every name of the record's partner and of its successors."""
+    """Return all current and former names of the record's partner and of its successors."""
     partner = book.by_pk.get(record.partner_id) or book.find(record.partner_name)
     return [record.partner_name, *(name for one in with_successors(partner, book) for name in names_of(one))]
 
 
 class ExpiredContracts(RecordRule):
-    """The contract is past its last day and does not renew, while the record goes on."""
+    """A rule that finds outsourcings still in force although their non-renewing contract has expired."""
 
     code, label, audited_in, is_deadline = "contract", "契約期間の経過", "outsourcings", True
     columns = [*RecordRule.columns, "contract_to"]
@@ -278,7 +295,10 @@ register(ExpiredContracts, OUTSOURCING)
 
 
 class PendingRenewals(RecordRule):
-    """A contract that has left the task 年度更新 for a procedure which has put nothing into force yet."""
+    """A rule that finds expiring contracts whose renewal, change or end was requested but has not taken effect.
+
+    The yearly renewal task (年度更新) does not list these contracts.
+    """
 
     code, label, audited_in, is_deadline = "renewal", "契約の更新が未了", "outsourcings", True
     columns = [*RecordRule.columns, "contract_to", "contract_renewal"]
@@ -311,7 +331,10 @@ register(PendingRenewals, OUTSOURCING)
 
 
 class ChangedFacts(RecordRule):
-    """A sheet that was prepared before its first day, and differs from the facts of that day (`register.facts`)."""
+    """A rule that finds sheets prepared in advance whose copied facts differ from those on their first day.
+
+    See `register.facts`.
+    """
 
     label, is_deadline = "作成後の変更", True
     columns = [*RecordRule.columns, "route"]
@@ -325,7 +348,7 @@ class ChangedFacts(RecordRule):
 
     def rows(self, day: date) -> QuerySet:
         created = self.model.history.filter(id=OuterRef("pk"), history_type="+")
-        # The plain comparison is in UTC, so it is wider; it spares SQLite a call of Python for each row's local date.
+        # Comparing in UTC first keeps a superset of the rows, and saves SQLite a Python call for each row's local date.
         early = created.filter(history_date__lt=OuterRef("valid_from"))
         ahead = Exists(early.filter(history_date__date__lt=OuterRef("valid_from")))
         recent = Q()
@@ -346,7 +369,7 @@ class ChangedFacts(RecordRule):
             first = row.valid_from or self.kind.period(row)[0]
             misfit = Inconsistency(self, row, summary(found), found, None if row.status == Status.DRAFT else first)
             if row.valid_from is None:
-                misfit.is_blocking = row.status not in WAITING  # a council's result is always entered
+                misfit.is_blocking = row.status not in WAITING  # a council's result must never be blocked
                 misfit.words += f"記録票のページで「{REFRESH}」を押すまで、承認や受理はできません。"
             elif row.valid_from > day:
                 misfit.words += f"{format_date(row.valid_from)}に効力が生じる前に、「{REFRESH}」を押してください。"
@@ -361,7 +384,10 @@ for _kind in KINDS.values():
 
 
 class UnlistedRecipients(RecordRule):
-    """A repeated provision whose recipient none of its activity's files names; it does not say which file it uses."""
+    """A rule that finds recurring provisions whose recipient is listed in none of the activity's personal data files.
+
+    All of the activity's files are checked, because a provision does not say which file it uses.
+    """
 
     code, label, audited_in = "recipient", "提供先の記載なし", "provisions"
     is_legal_duty = True
@@ -371,7 +397,7 @@ class UnlistedRecipients(RecordRule):
 
     def rows(self, day: date) -> QuerySet:
         links = self._links(day).filter(activity=OuterRef("activity"))
-        # Most files list the very name. Only other spellings need the register of partners.
+        # Most files list the exact name. Only other spellings need a lookup in the register of partners.
         comma = Value("、")
         listing = links.alias(names=Concat(comma, "version__recipients", comma, output_field=TextField()))
         listing = listing.filter(names__contains=Concat(comma, OuterRef("partner_name"), comma))
@@ -423,7 +449,10 @@ register(UnlistedRecipients, PROVISION)
 
 @register
 class UnmetConditions(Rule):
-    """A condition of the council, until it is reported as met or all its sheets are called off."""
+    """A rule that finds proposals whose council conditions have not been reported as met.
+
+    A proposal whose sheets are all cancelled, withdrawn or rejected is ignored.
+    """
 
     code, label, noun, model = "conditions", "条件が未対応", "案件", Proposal
     related = ["department__parent", "transferred_to__parent"]

@@ -1,4 +1,6 @@
-"""The modules of the four 記録票, and of what follows from them."""
+"""Declares the optional features for the four kinds of record (記録票), inspections, renewals, surveys
+and the council.
+"""
 
 from nerima_core.organization.features import Module, register
 from nerima_core.organization.permissions import PARTS, states

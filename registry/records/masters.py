@@ -1,4 +1,4 @@
-"""The masters of proposals, records and the yearly survey."""
+"""Registers the master data (マスタ管理) for proposals, records and the yearly survey."""
 
 from nerima_core.administration.master_data.registry import Group, Master, register
 from registry.records.models import Criterion, LeadTime, ReminderDay, RetentionPeriod, SurveyPolicy

@@ -1,4 +1,4 @@
-"""The tasks of proposals and records. Each subject declares its own."""
+"""Imports the home page tasks that each subpackage of the records app declares."""
 
 from registry.records.contracts import tasks as contracts
 from registry.records.importing import tasks as importing
@@ -7,5 +7,5 @@ from registry.records.proposals import tasks as proposals
 from registry.records.register import tasks as register
 from registry.records.surveys import tasks as surveys
 
-# Importing them registers them.
+# Importing these modules registers their tasks.
 __all__ = ["contracts", "importing", "planning", "proposals", "register", "surveys"]

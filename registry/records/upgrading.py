@@ -1,4 +1,7 @@
-"""What a database of an earlier release needs beyond its migrations. A migration cannot write to the audit trail."""
+"""Data upgrades for a database from an earlier release.
+
+They are not migrations, because a migration cannot write to the audit trail.
+"""
 
 import logging
 
@@ -22,28 +25,31 @@ logger = logging.getLogger("records.upgrading")
 
 
 def after_migrate(using: str, **kwargs: object) -> None:
-    """Receiver of `post_migrate`. Up to 0.3.0, a transfer left behind whatever was over or given up on its day."""
+    """Upgrade the data of earlier releases. This is the `post_migrate` receiver.
+
+    Up to 0.3.0, a transfer did not move rows that had already ended or been abandoned.
+    """
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     try:
         encrypt_buffers()
         link_stored_partners()
         follow_past_transfers(actor=SYSTEM)
-        follow_splits(timezone.localdate())  # up to 0.4.0, both halves kept everything
+        follow_splits(timezone.localdate())  # up to 0.4.0, both parts of a split department kept all rows
         pair_past_filings(actor=SYSTEM)
         store_paper_approval_days()
-    except WrongKeys:  # a restore is rehearsed without the ward's keys
+    except WrongKeys:  # a restore rehearsal runs without the ward's keys
         logger.warning("鍵が合わないため、一時保存と記録票は未更新です。鍵を設定して migrate を実行してください。")
 
 
 @transaction.atomic
 def encrypt_buffers() -> None:
-    """Move the text that releases up to 1.0.0 autosaved in clear into encrypted buffers. Raises WrongKeys."""
+    """Move the unencrypted text that releases up to 1.0.0 autosaved into encrypted buffers. Raises WrongKeys."""
     if not EditBuffer.objects.exists():
         return
     keys.require_fitting()
     for old in EditBuffer.objects.all():
-        if not form_buffers.find(BufferKind.SHEET, [old.user_id], [old.target]):  # else its owner has typed on since
+        if not form_buffers.find(BufferKind.SHEET, [old.user_id], [old.target]):  # an existing buffer is newer
             fields = {"lock": [str(old.base_lock)]} | old.data
             form_buffers.keep(BufferKind.SHEET, old.user_id, old.target, fields, at=old.saved_at)
         old.delete()

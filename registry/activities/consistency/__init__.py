@@ -1,1 +1,4 @@
-"""台帳の点検: what no longer fits the present facts. Each app declares its rules in its `consistency_rules.py`."""
+"""The consistency check (台帳の点検), which finds register entries that no longer match the current facts.
+
+Each app declares its rules in its `consistency_rules.py`.
+"""

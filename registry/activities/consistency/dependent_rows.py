@@ -1,4 +1,4 @@
-"""What hangs on an activity, and is left over when that is abolished."""
+"""Finds the rows that depend on an activity, and would be left over when it is abolished."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -17,24 +17,26 @@ from registry.activities.models import ActivityVersion
 
 
 class Leftovers(Rule):
-    """A rule about rows that go on after the abolition of an activity that they name."""
+    """A consistency rule that finds rows which continue after an activity that they refer to is abolished."""
 
     label, audited_in = "業務の廃止", "activities"
     relation = "業務"  # what the activity is to the row
     advice: str
-    notice = timedelta(days=30)  # so long before the abolition they become tasks, since ending them takes time
+    notice = timedelta(days=30)  # rows become tasks this long before the abolition, since ending them takes time
     is_foreseen = True
 
     def hanging_on(self, activities: Any, day: date) -> QuerySet:
-        """The rows that name one of `activities` (keys, or a queryset of keys) and are not over on `day`."""
+        """Return the rows that refer to one of `activities` (primary keys, or a queryset of them) and have not ended by
+        `day`.
+        """
         raise NotImplementedError
 
     def links(self, rows: Sequence[Any]) -> Iterable[tuple[int, int]]:
-        """The keys of each row and of each activity that it names."""
+        """Return a (row pk, activity pk) pair for each activity that each row refers to."""
         return [(row.pk, row.activity_id) for row in rows]
 
     def leftover(self, misfit: Inconsistency, abolished: ActivityVersion) -> None:
-        """Fill in the remedies and whatever else depends on the row."""
+        """Fill in the inconsistency's remedies and other row-specific details. Does nothing by default."""
 
     def rows(self, day: date) -> QuerySet:
         return self.hanging_on(self._abolished(day).values("activity"), day)
@@ -68,7 +70,7 @@ class Leftovers(Rule):
 
 @dataclass(frozen=True)
 class DependentRow:
-    """A row that would be left over."""
+    """A row that depends on an activity, as listed on the page that abolishes the activity."""
 
     title: str
     url: str
@@ -76,7 +78,10 @@ class DependentRow:
 
 
 def hanging_on(user: User, activity: int, day: date) -> list[DependentRow]:
-    """For the page of an abolition: what is not over on `day`, as far as the user may see it."""
+    """Return the rows that depend on the activity and have not ended by `day`, as far as the user may see them.
+
+    The abolition page lists them.
+    """
     lines = {}
     for rule in _rules():
         view = f"view_{rule.model._meta.model_name}"
@@ -87,16 +92,18 @@ def hanging_on(user: User, activity: int, day: date) -> list[DependentRow]:
 
 
 def concerned(version: ActivityVersion, on: date) -> list[Department]:
-    """The activity's department and those with something that hangs on it, for an abolition from `on`.
+    """Return the departments affected by abolishing the activity from `on`: its own, and those with dependent rows.
 
-    Asked of the day before, so that an undo also reaches a department that has ended its record meanwhile.
+    The rows are read as of the day before, so that an undo also reaches a department that has since ended its record.
     """
     rows = hung_on(version.activity_id, on)
     return list(dict.fromkeys([version.department, *(one for rule, row in rows for one in rule.departments_of(row))]))
 
 
 def hung_on(activity: int, on: date) -> list[tuple[Leftovers, Model]]:
-    """What hung on the activity before its abolition from `on`, whoever's it is."""
+    """Return (rule, row) for every row, of any department, that depended on the activity before its abolition from
+    `on`.
+    """
     day = min(on - timedelta(days=1), timezone.localdate())
     return [(rule, row) for rule in _rules() for row in rule.read(rule.hanging_on([activity], day))]
 

@@ -1,4 +1,4 @@
-"""What the rules find: for departments, for a user, and for the page of one row."""
+"""Runs the consistency rules for departments, for a user, or for one row's page."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -28,7 +28,10 @@ _SIFTED: ResultCache[Mapping[int, Sequence[Any]]] = ResultCache(room=USERS_A_DAY
 
 
 def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> list[Inconsistency]:
-    """The misfits among some of each rule's `rows`, dismissed ones too; a query a rule, and few for what it finds."""
+    """Return the inconsistencies, dismissed ones included, that each rule finds in the queryset paired with it.
+
+    It takes one query per rule, and a few more for what is found.
+    """
     return _with_dismissals([one for rule, rows in asked for one in _misfits(rule, rows, day, reader)])
 
 
@@ -42,7 +45,7 @@ def _read_whole(rule: Rule, rows: QuerySet, day: date, reader: Actor) -> list[An
     is_visible = Exists(permissions.permitted(same, reader, f"view_{rule.model._meta.model_name}"))
     # A page's lookup may join a row more than once.
     read = dict.fromkeys(rule.read(rows.annotate(is_visible=is_visible).order_by("pk")))
-    # Asked here too, so that lists, pages and homes agree.
+    # Checked here too, so that lists, detail pages and home pages agree.
     return [row for row in read if rule.may_apply(row, day)]
 
 
@@ -53,7 +56,10 @@ def _with_dismissals(found: list[Inconsistency]) -> list[Inconsistency]:
 
 
 def of_departments(departments: Collection[int] | None, day: date, reader: Actor) -> list[Inconsistency]:
-    """Of these departments, or with None of all; without mere warnings."""
+    """Return the inconsistencies of these departments, or of all if `departments` is None.
+
+    Mere warnings, about rows that have not taken effect, are left out.
+    """
     asked = [(rule, _owned(rule, departments, day)) for rule in _suspects(departments, day, {})]
     return [one for one in find(asked, day, reader) if one.since is not None]
 
@@ -63,7 +69,7 @@ def _owned(rule: Rule, departments: Collection[int] | None, day: date) -> QueryS
 
 
 def _suspects(departments: Collection[int] | None, day: date, trail: dict[int, Any]) -> list[Rule]:
-    """Return the rules that are worth asking, since most find nothing on most days."""
+    """Return the rules that have candidate rows and so are worth running. Most find nothing on most days."""
     rules = [rule for rule in all_rules().values() if _is_on(rule)]
     if departments is not None:
         applying = set()
@@ -71,7 +77,7 @@ def _suspects(departments: Collection[int] | None, day: date, trail: dict[int, A
             key = (model, frozenset(departments), day)
             applying.update(_APPLYING.get(key, partial(_applying_rules, model, departments, day), trail))
         rules = [rule for rule in rules if rule in applying]
-    # Whether a rule has any row is asked of the whole ward, so that all users share the answer and its SQL.
+    # Probe the whole municipality for each rule's rows, so that all users share the cached answer and its SQL.
     found = _SUSPECTS.with_rows([_rows(rule, day) for rule in rules], trail)
     return [rule for rule in rules if _rows(rule, day) in found]
 
@@ -83,9 +89,12 @@ def _applying_rules(model: Any, departments: Collection[int], day: date) -> list
     return [rule for rule in rules if any(rule.may_apply(row, day) for row in rows)]
 
 
-@lru_cache(maxsize=256)  # putting them together takes longer than the database's answer
+@lru_cache(maxsize=256)  # building these querysets takes longer than running them
 def _rows(rule: Rule, day: date) -> QuerySet:
-    """Never evaluated itself: each caller filters a copy."""
+    """Return the rule's candidate rows as a cached queryset.
+
+    Callers must filter a copy and never evaluate it directly.
+    """
     return rule.rows(day)
 
 
@@ -94,7 +103,10 @@ def _is_on(rule: Rule) -> bool:
 
 
 def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[Inconsistency]:
-    """All for the office and the auditor, else those of the user's departments; the newest first."""
+    """Return the inconsistencies that the user sees, newest first.
+
+    The office and auditors get those of all departments, and other users those of their own.
+    """
     departments = None
     if user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR}):
         departments = frozenset(own_departments(user))
@@ -104,7 +116,7 @@ def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[
         return _SIFTED.get((rule, departments, day), lambda: rule.sift(_owned(rule, departments, day), day), trail)
 
     def read(rule: Rule) -> list[Inconsistency]:
-        sifted = sift(rule)  # asked again here, so that this result is renewed with that one
+        sifted = sift(rule)  # called again here, so that this cached result is invalidated with that one
         rows = rule.model.objects.filter(pk__in=list(sifted)).annotate(entered_at=first_written(rule.model))
         suspects = _read_whole(rule, rows, day, user)
         misfits = rule.sifted_misfits(suspects, day, sifted) if suspects else []
@@ -119,12 +131,14 @@ def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[
 
 
 def own_departments(user: User) -> set[int]:
-    """Those for which the user works as a clerk or a head."""
+    """Return the ids of the departments for which the user works as a clerk or a head."""
     return user.departments_of(one for one in user.assignments_today if one.role in (Role.CLERK, Role.HEAD))
 
 
 def task_side(user: User, own: Collection[int], misfit: Inconsistency) -> str:
-    """Return whether it is the user's OWN task or WATCHED; empty where the home does not count it."""
+    """Return OWN if the inconsistency is the user's task, WATCHED if it is another's, or "" if the home
+    page omits it.
+    """
     if misfit.dismissal:
         return ""
     is_offices = Role.OFFICE in user.roles_today and (misfit.for_office or not misfit.departments)
@@ -134,13 +148,16 @@ def task_side(user: User, own: Collection[int], misfit: Inconsistency) -> str:
 
 
 def of_row(rule: Rule, row: Any, day: date, reader: Actor) -> Inconsistency | None:
-    """What `rule` says of one of its model's rows."""
+    """Return the inconsistency that the rule finds in this row, or None."""
     return next(iter(find([(rule, _rows(rule, day).filter(pk=row.pk))], day, reader)), None)
 
 
 @dataclass(frozen=True)
 class Mark:
-    """A misfit on a page, with what the user may do about it. `is_own`: it is about the page's own row."""
+    """An inconsistency as shown on a page, with the remedies open to the user.
+
+    `is_own` means that it is about the page's own row.
+    """
 
     misfit: Inconsistency
     is_own: bool
@@ -149,7 +166,11 @@ class Mark:
 
 
 def marks(user: User, row: Any, day: date, parts: Sequence[Any] | None = None) -> list[Mark]:
-    """For the page of `row`. `parts`: all other rows whose marks stand there, where the page has loaded them."""
+    """Return the inconsistencies to show on the row's page, each with what the user may do about it.
+
+    If the page has already loaded all the other rows whose inconsistencies it shows, pass them as `parts` to save
+    queries.
+    """
     model = type(row)
     asked = []
     for rule in all_rules().values():

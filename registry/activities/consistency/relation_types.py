@@ -1,4 +1,4 @@
-"""The four shapes of a relation: within, among, implies and open (docs/tasks.md#relations)."""
+"""The four kinds of constraint between entries: Within, Among, Implies and Open (docs/tasks.md#relations)."""
 
 import re
 import unicodedata
@@ -20,14 +20,17 @@ from registry.activities.consistency.sources import NOTICE, Entries, RegisterSna
 from registry.activities.kinds import NOT_SENSITIVE, SENSITIVE_WORDS
 
 _BETWEEN = re.compile(r"[\s、。.,;:・/()「」【】]+|および|及び|ならびに|並びに|または|又は")
-# A list's own number, as in 「1氏名2住所」. That of 「下4桁」 or 「第3号」 belongs to its item.
+# An item's number in a list, as in 「1氏名2住所」. The digits in 「下4桁」 or 「第3号」 are part of the item.
 _NUMBER = re.compile(r"(?<![第上下\d])\d+")
 _BRACKET = re.compile(r"\([^()]*\)")
 _ETC = re.compile("(?:等|など)$")
 
 
 class Breach(NamedTuple):
-    """A row that breaks a relation. `is_early`: it begins too soon, which no later change mends."""
+    """A row's violation of a constraint between entries.
+
+    `is_early` means that the row starts too soon, which no later change can fix.
+    """
 
     row: Version
     words: str
@@ -35,33 +38,40 @@ class Breach(NamedTuple):
     since: date
     cause: Cause | None = None
     is_early: bool = False
-    lacking: Version | None = None  # the other entry, where a change of that one settles it
+    lacking: Version | None = None  # the other entry, if changing that one resolves the violation
 
 
 class Shape:
-    """What must hold of a row. `columns`: all that `breaches` reads of a row beside its period and its links."""
+    """The base class for a kind of constraint that register rows must satisfy.
+
+    `columns` lists all that `breaches` reads from a row, apart from its period and its links.
+    """
 
     label: str
     columns: Sequence[str] = ()
     sources: Sequence[RelatedVersions] = ()
     is_deadline = False
-    of_every_version = False  # else only of an entry's newest, so that a change for a later day settles it
+    # if False, only an entry's newest version is checked, so a future-dated change resolves it
+    of_every_version = False
 
     def may_apply(self, row: Version) -> bool:
-        """Return False where the row's `columns` and links rule a breach out."""
+        """Return False if the row's own `columns` and links already rule out a violation."""
         return any(row.serializable_value(source.here) for source in self.sources)
 
     def suspects(self, day: date) -> Q:
-        """It must hold wherever `breaches` finds something, and should hold for little else."""
+        """Return a Q for the rows that may violate the constraint.
+
+        It must match every violating row, and few others.
+        """
         raise NotImplementedError
 
     def breaches(self, rows: Sequence[Version], reading: RegisterSnapshot) -> Iterator[Breach]:
-        """Its queries do not grow with the rows."""
+        """Yield the violations among `rows`. The number of queries must not grow with the rows."""
         raise NotImplementedError
 
 
 class Within(Shape):
-    """A row does not begin before its source and, with `to_the_end`, does not outlast it."""
+    """The constraint that a row does not begin before its related entry and, with `to_the_end`, does not outlast it."""
 
     label, is_deadline, of_every_version = "期間の不一致", True, True
 
@@ -82,7 +92,7 @@ class Within(Shape):
             first, last = versions[0], versions[-1]
             name = self.source.named(first)
             cause = Cause(f"period-{self.source.key(first)}", f"{name}の期間と合わない記録")
-            # Once the source has begun, the early days are history, and nothing can mend them.
+            # Once the related entry has begun, the early days are in the past and cannot be fixed.
             if first.valid_from > max(row.valid_from, reading.day):
                 words = f"{name}の効力発生日（{format_date(first.valid_from)}）より前に、効力が生じることになります。"
                 yield Breach(row, words, [first.valid_from], row.valid_from, cause, is_early=True)
@@ -92,7 +102,10 @@ class Within(Shape):
 
 
 class Among(Shape):
-    """A row's `fields` name nothing that the source's field `of` had and dropped. Other words are the row's own."""
+    """The constraint that a row's `fields` list no item that was removed from the related entry's field `of`.
+
+    Items that the related entry never had are allowed.
+    """
 
     label = "項目の不一致"
 
@@ -112,7 +125,7 @@ class Among(Shape):
         for row, entries in zip(rows, found, strict=True):
             own = [item for name in self.columns for item in _items(_text(row, name, getattr(row, name)))]
             present = " ".join(_text(its[-1], self.of, getattr(its[-1], self.of)) for its in entries)
-            # What is part of a present word was only reworded: 住所 in 現住所.
+            # An item contained in a current one was only reworded: 住所 in 現住所.
             gone = [item for item in dict.fromkeys(own) if item not in present]
             for versions in entries:
                 holding = [nth for nth, version in enumerate(versions) if had[version.pk].intersection(gone)]
@@ -124,7 +137,10 @@ class Among(Shape):
                         break
 
     def _had(self, versions: Sequence[Version]) -> dict[int, set[str]]:
-        """By version, the items that it has held since it was registered; a 誤記の訂正 leaves them in the trail."""
+        """Return a dict from version pk to every item that the version has listed since it was registered.
+
+        Items that a correction (誤記の訂正) removed are read from the audit trail.
+        """
         by_key = {one.pk: one for one in versions}
         written = self.source.model.history.filter(id__in=by_key, valid_from__isnull=False)
         had: dict[int, set[str]] = defaultdict(set)
@@ -141,7 +157,9 @@ class Among(Shape):
 
 
 class Changes(NamedTuple):
-    """The versions of a register that may add an item, and for how long such an item is asked for."""
+    """The versions of a register whose changes may add an item, and for how long (`recent`) an added
+    item is checked.
+    """
 
     versions: QuerySet
     identity: str
@@ -149,7 +167,10 @@ class Changes(NamedTuple):
 
 
 class AmongAlsoAdded(Among):
-    """As `Among`, and the source has each item that a recent change added and the entry still holds."""
+    """The constraint that a row lists no item removed from its related entry, which in turn has the row's new items.
+
+    An item is new if a recent change added it and the row still lists it.
+    """
 
     def __init__(self, fields: Sequence[str], source: RelatedVersions, of: str, changes: Changes) -> None:
         super().__init__(fields, source, of)
@@ -179,7 +200,10 @@ class AmongAlsoAdded(Among):
                     yield Breach(row, words, sorted(missing), since, lacking=source)
 
     def _added(self, rows: Sequence[Version], reading: RegisterSnapshot) -> dict[Version, dict[str, date]]:
-        """By row, each added item with its first day. An undecided change answers only for what it adds itself."""
+        """Return a dict from row to the items that recent changes added, each with its first day.
+
+        For a pending change, only the items that it adds itself count.
+        """
         decided = {row.serializable_value(self.identity): row for row in rows if row not in reading.pending}
         by_key = {row.pk: row for row in rows}
         earlier = Q((f"{self.identity}__in", decided), valid_from__gt=reading.day - self.recent)
@@ -201,26 +225,29 @@ class AmongAlsoAdded(Among):
 
 @dataclass(frozen=True)
 class Answer:
-    """What a field of a row says, or with `source` a field of another entry. `words` follow the field's label."""
+    """A test that `field` has `value`, on the row itself or, with `source`, on a related entry.
+
+    `words` follows the field's label in the message.
+    """
 
     field: str
     value: object
     words: str = ""
     source: RelatedVersions | None = None
-    outlasts: bool = False  # it still holds once the other entry has ended
+    outlasts: bool = False  # it still counts after the related entry has ended
 
     @property
     def condition(self) -> Q:
-        """For the database; it may hold more often than `said_by`."""
+        """A Q that preselects the rows that may give this answer. It may match more rows than `said_by` does."""
         return Q((self.field, self.value))
 
     def said_by(self, version: Version) -> str:
-        """Empty where it does not say so."""
+        """Return a phrase stating that the version gives this answer, or "" if it does not."""
         return f"{_label(version, self.field)}{self.words}" if getattr(version, self.field) == self.value else ""
 
 
 class Beginning(Answer):
-    """A text that begins with `value`."""
+    """An answer that matches when the field's text starts with `value`."""
 
     @property
     def condition(self) -> Q:
@@ -233,7 +260,9 @@ class Beginning(Answer):
 
 @dataclass(frozen=True)
 class SensitiveItems(Answer):
-    """Items with a word that hints at 要配慮個人情報."""
+    """An answer that matches when the recorded items contain a word suggesting sensitive information
+    (要配慮個人情報).
+    """
 
     field: str = "items"
     value: str = SENSITIVE_WORDS.pattern
@@ -248,7 +277,11 @@ class SensitiveItems(Answer):
 
 
 class Implies(Shape):
-    """Any of `signs` asks for `yes` in the row's `field`, unless both began before `since`. Never the reverse."""
+    """The constraint that the row's boolean `field` is set whenever any of the answers in `signs` is given.
+
+    It does not apply if both versions began before `since`, and never in reverse. `yes` is the label of the required
+    value.
+    """
 
     label = "回答の不一致"
 
@@ -266,7 +299,7 @@ class Implies(Shape):
         for sign in self.signs:
             if sign.source is None:
                 signs.append(sign.condition)
-            elif sign.outlasts:  # few entries give it, so `breaches` alone asks which of them still count
+            elif sign.outlasts:  # few entries give this answer, so only `breaches` checks which of them still count
                 signs.append(replace(sign.source, condition=None).exists(sign.condition))
             else:
                 signs.append(sign.source.exists(sign.condition, lasts))
@@ -279,7 +312,7 @@ class Implies(Shape):
             for row, versions, key, name in self._speakers(sign, denying, reading):
                 latest = max(row.valid_from, versions[-1].valid_from)
                 if (said := sign.said_by(versions[-1])) and self.since <= latest < (row.valid_to or date.max):
-                    # A change of another cell is no new start.
+                    # A version that changed only other fields does not reset the start date.
                     saying = list(takewhile(sign.said_by, reversed(versions)))
                     since = max(row.valid_from, saying[-1].valid_from, self.since)
                     found[row].append((since, f"{key} {said}", f"{name}{said}。"))
@@ -291,7 +324,9 @@ class Implies(Shape):
     def _speakers(
         self, sign: Answer, rows: Sequence[Version], reading: RegisterSnapshot
     ) -> Iterator[tuple[Version, list[Version], str, str]]:
-        """Each row with the versions of an entry that may give `sign`, and the key and name of that."""
+        """Yield (row, versions, key, name) for each entry that may give the answer `sign`: a related one, or the row
+        itself.
+        """
         if (source := sign.source) is None:
             yield from ((row, [row], "", "") for row in rows)
             return
@@ -302,7 +337,7 @@ class Implies(Shape):
 
 
 class Open(Shape):
-    """None of `answers` is still given on the row's first day."""
+    """The constraint that a row has none of the placeholder `answers`, such as "undecided", by its first day."""
 
     label, is_deadline = "未定・未確認", True
 
@@ -322,7 +357,7 @@ class Open(Shape):
 
 
 def quoted(words: Sequence[str]) -> str:
-    """Each once, in brackets."""
+    """Return the distinct words, each in Japanese quotation marks (「」), as one string."""
     return "".join(f"「{one}」" for one in dict.fromkeys(words))
 
 
@@ -331,13 +366,13 @@ def _label(version: Version, field: str) -> str:
 
 
 def _text(version: Version, field: str, value: str | list[str]) -> str:
-    """Ticked codes by their labels, and widths folded."""
+    """Return a field's value as NFKC-normalized text, with a list of codes replaced by their labels."""
     if isinstance(value, list):
         value = "、".join(version.CODE_LISTS[field].get(code, code) for code in value)
     return unicodedata.normalize("NFKC", value)
 
 
 def _items(text: str) -> list[str]:
-    """Without their numbers. A single character is a mark of the list, and その他 says nothing."""
+    """Split a text into its listed items, dropping numbering, single characters, "other" (その他) and "none" (なし)."""
     items = (_ETC.sub("", part) for part in _BETWEEN.split(_NUMBER.sub(" ", text)))
     return [item for item in items if len(item) > 1 and item not in ("その他", "なし")]

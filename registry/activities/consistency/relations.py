@@ -1,4 +1,4 @@
-"""A relation between entries as a misfit rule, and as a warning before a filing is accepted."""
+"""Turns constraints between entries into consistency rules, and into warnings shown before a filing is accepted."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import copy
@@ -23,7 +23,10 @@ from registry.filing.timeline import Plan
 
 
 class Relation(Rule):
-    """One shape, asked of the versions of one register. A subclass for each register says how a misfit is settled."""
+    """A consistency rule that checks one constraint (`shape`) on the versions of one register.
+
+    Each register's subclass says how an inconsistency can be resolved.
+    """
 
     identity: str  # the foreign key from a version to its entry
     is_foreseen = True
@@ -34,23 +37,26 @@ class Relation(Rule):
         self.columns = ["valid_from", "valid_to", *links, *shape.columns]
 
     def lasting(self, day: date) -> QuerySet:
-        """The versions in force on `day` or later."""
+        """Return the register's versions that are in force on `day` or later."""
         goes_on = Q(valid_to=None) | Q(valid_to__gt=day) & Q(valid_to__gt=F("valid_from"))
         rows: QuerySet = self.model.objects.filter(goes_on, valid_from__isnull=False)
         return rows.order_by()
 
     def subjects(self, day: date) -> QuerySet:
-        """Those of them that the shape is asked of."""
+        """Return the versions to check: those in force on `day` or later.
+
+        Only each entry's newest is included, unless the constraint applies to every version.
+        """
         rows = self.lasting(day)
         later = rows.filter(Q((self.identity, OuterRef(self.identity))), valid_from__gt=OuterRef("valid_from"))
         return rows if self.shape.of_every_version else rows.filter(~Exists(later))
 
     def period(self, pending: Version, day: date) -> tuple[date | None, date | None]:
-        """Of an undecided version, as far as it is known."""
+        """Return the expected (valid_from, valid_to) of a pending version, with None for what is unknown."""
         return day, None
 
     def settle(self, misfit: Inconsistency, breach: Breach) -> None:
-        """Fill in the remedies and whatever else depends on the register."""
+        """Fill in the inconsistency's remedies and other register-specific details. Does nothing by default."""
 
     def may_apply(self, row: Version, day: date) -> bool:
         return lasts(row, day) and self.shape.may_apply(row)
@@ -82,7 +88,11 @@ class Relation(Rule):
             yield misfit
 
     def foreseen(self, reading: RegisterSnapshot) -> list[Breach]:
-        """Of the pending versions themselves, and what they would newly break in the entries that depend on them."""
+        """Return the violations that accepting the pending versions would cause, in them and in entries that depend on
+        them.
+
+        Violations that the dependent entries already have are left out.
+        """
         own = [copy(one) for one in reading.pending if isinstance(one, self.model)]
         for row in own:
             first, row.valid_to = self.period(row, reading.day)
@@ -110,12 +120,16 @@ class Relation(Rule):
 
 
 class FiledRelation(Relation):
-    """Settles a misfit of an activity or a file by its register's steps."""
+    """A constraint rule for activities or files, whose remedies are that register's change and correction steps."""
 
     audited_in = "activities"
 
     def lasting(self, day: date) -> QuerySet:
-        """A coming 組織改正 mends nothing, and its 課 cannot act yet."""
+        """Return the versions in force on `day` or later, except future ones that only move the entry to another
+        department.
+
+        A coming reorganization (組織改正) fixes nothing, and its new department cannot act yet.
+        """
         return super().lasting(day).filter(Q(moved=False) | Q(valid_from__lte=day))
 
     def period(self, pending: Version, day: date) -> tuple[date | None, date | None]:
@@ -144,20 +158,22 @@ class FiledRelation(Relation):
 
 
 def moving(row: Version) -> list[Remedy]:
-    """日付の変更 of a version that has not begun."""
+    """Return a list with the "move the date" (日付の変更) remedy if the version has not begun yet, else `[]`."""
     is_coming = row.valid_from > timezone.localdate()
     return [Remedy("日付を変更", SUBMIT, row, plan_url(Plan(row, row.valid_from)))] if is_coming else []
 
 
 class Foreseen(NamedTuple):
-    """What would be a misfit: the kind and name of its entry, and what does not fit."""
+    """An inconsistency that accepting a filing would cause: the entry's kind and name, and the message."""
 
     title: str
     words: str
 
 
 def foreseen(pending: Sequence[Version], day: date) -> list[Foreseen]:
-    """For registry/_foreseen.html: the misfits that accepting these undecided versions on `day` would leave."""
+    """Return the inconsistencies that accepting the pending versions on `day` would cause, for
+    registry/_foreseen.html.
+    """
     reading = RegisterSnapshot(day, [one for one in pending if one.valid_from is None])
     rules = [one for one in all_rules().values() if isinstance(one, Relation)]
     asked = [rule for rule in rules if features.is_on(f"view_{rule.model._meta.model_name}")]

@@ -1,4 +1,4 @@
-"""The declaration of a rule, what it finds, and the rules of all apps."""
+"""The base class of consistency rules, the inconsistencies that they find, and the registry of all apps' rules."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -19,7 +19,7 @@ OFFICE, CHANGE = "office", "change"
 
 @dataclass(frozen=True)
 class Remedy:
-    """A page on which a misfit is settled; offered to whoever may do `action` on `row`."""
+    """A link to a page that resolves an inconsistency, shown to users who may take `action` on `row`."""
 
     label: str
     action: str
@@ -28,7 +28,7 @@ class Remedy:
 
 
 def remedy(label: str, action: str, row: Any, *before: Any, query: str = "") -> Remedy:
-    """For a route whose arguments are `before` and the row's key."""
+    """Build a Remedy that links to the route `action`, whose arguments are `before` and then the row's primary key."""
     return Remedy(label, action, row, reverse(action, args=[*before, row.pk]) + query)
 
 
@@ -38,7 +38,10 @@ def lasts(version: Any, day: date) -> bool:
 
 
 class Cause(NamedTuple):
-    """What the misfits of several rows have in common. `key` is a slug, and `title` names those rows."""
+    """A common cause that groups the inconsistencies of several rows.
+
+    `key` is a slug, and `title` describes the rows.
+    """
 
     key: str
     title: str
@@ -46,16 +49,16 @@ class Cause(NamedTuple):
 
 @dataclass
 class Inconsistency:
-    """One row that breaks one rule.
+    """One row's violation of one consistency rule.
 
-    fact          what it rests on, in plain values; a dismissal lapses when they change
+    fact          the plain values that it is based on; a dismissal lapses when they change
     since         its first day; None while the row has not taken effect, when it is only a warning on the page
-    is_inherited  it came in so from the former register (移行)
-    for_office    whether it is a task of the office too, beside the row's departments
-    waits_for     who must act next, where the row's departments cannot: the OFFICE, or the steps of a CHANGE under way
-    is_blocking   whether it bars a step of its case, which no dismissal would lift
-    is_submitted  the filing that settles it is with the office, which therefore has nobody to remind
-    cause         the misfits that share it are one row of the home
+    is_inherited  the row was already inconsistent when it was migrated (移行) from the previous register
+    for_office    whether it is also the office's task, besides the row's departments'
+    waits_for     who must act next if the row's departments cannot: the OFFICE, or the steps of a pending CHANGE
+    is_blocking   whether it blocks a step of its case, which a dismissal would not unblock
+    is_submitted  the filing that resolves it is with the office, which therefore has nobody to remind
+    cause         inconsistencies with the same cause share one row on the home page
     """
 
     rule: Rule
@@ -74,109 +77,123 @@ class Inconsistency:
 
     @property
     def title(self) -> str:
-        """The row's kind and name."""
+        """The kind and name of the inconsistent row."""
         return self.rule.title_of(self.row)
 
     @property
     def url(self) -> str:
-        """The row's page."""
+        """The URL of the inconsistent row's page."""
         return self.rule.url_of(self.row)
 
     @property
     def departments(self) -> list[Department]:
-        """Whose task it is."""
+        """The departments whose task it is to resolve the inconsistency."""
         return self.rule.departments_of(self.row)
 
     @property
     def department_names(self) -> str:
-        """The same in words."""
+        """The full names of the departments that must resolve the inconsistency, joined into one string."""
         return "、".join(department.full_name for department in self.departments)
 
     @property
     def is_visible(self) -> bool:
-        """Whether the reader for whom it was found may see the row."""
+        """Whether the user for whom the inconsistency was looked up may see its row."""
         return bool(self.row.is_visible)
 
     @property
     def key(self) -> tuple[str, int, str]:
-        """`rule`, `case` and `fact` of its dismissal."""
+        """The (rule code, case pk, digest of `fact`) under which a dismissal of this inconsistency is stored."""
         digest = sha256("\n".join(map(str, self.fact)).encode()).hexdigest()
         return self.rule.code, self.row.serializable_value(self.rule.case_field), digest
 
 
 class Rule:
-    """One way in which a row can stop fitting.
+    """The base class for a consistency rule: one way in which a register row can stop matching the facts.
 
-    Its task, its mark on the row's page, its line in an audit's precheck and its dismissal follow from this.
+    The task, the mark on the row's page, the line in an audit's precheck and the dismissal are all derived from the
+    rule.
     """
 
     code: str  # in URLs and in stored dismissals, so it never changes
     label: str  # on a chip
     noun: str  # what its rows are called
     model: Any  # has `owned_by`, and a rule `view_<model>` in the permission table
-    audited_in: str  # the `audits.models.Register` whose item shows it
-    verb = ""  # of its task, where one deed settles it
+    audited_in: str  # the register code of the audit item that shows its findings
+    verb = ""  # the task's verb, if one action resolves it
     button = ""
-    is_supervision = False  # only an audit item worded under the Act asks for it
-    is_deadline = False  # it had to be settled before `since`, so its task is overdue from then
-    is_foreseen = False  # it can be known before `since`, so the day before is its day, also once that has passed
-    is_legal_duty = False  # the ファイル簿 is wrong or lacks an entry meanwhile, so its task is never folded
-    has_other_task = False  # the home of the row's department asks for the same already
-    columns: Sequence[str] = ()  # that `may_apply` reads; a status among them would renew the homes at each step
-    case_field = "pk"  # the foreign key to what has the page, where the row is a version of that
+    is_supervision = False  # only an audit item that is based on the Act checks it
+    is_deadline = False  # it had to be resolved before `since`, so its task is overdue from then
+    is_foreseen = False  # it can be known in advance, so it is due the day before `since`, even after that has passed
+    is_legal_duty = False  # the public file register is wrong or incomplete meanwhile, so its task is never collapsed
+    has_other_task = False  # the row's department already has another task for the same thing
+    # what `may_apply` reads; including a status would invalidate the home pages' caches at each step
+    columns: Sequence[str] = ()
+    case_field = "pk"  # the foreign key to the entry that has the page, if the row is a version of one
     related: Sequence[str] = ()  # for `select_related`
 
     def may_apply(self, row: Any, day: date) -> bool:
-        """Return False where the row's own `columns` rule a misfit out, which spares its page and its 課 a query."""
+        """Return False if the row's own `columns` rule out an inconsistency, which saves its page and department a
+        query.
+        """
         return True
 
     def rows(self, day: date) -> QuerySet:
-        """The rows that may not fit on `day`, whoever's they are. Filters only: their keys are read first."""
+        """Return the rows, of all departments, that may be inconsistent on `day`.
+
+        An override may only filter, because the primary keys are read first.
+        """
         raise NotImplementedError
 
     def read(self, rows: QuerySet) -> QuerySet:
-        """`rows` with all that `misfits` and `departments_of` need."""
+        """Return `rows` with the related data that `misfits` and `departments_of` need."""
         return rows.select_related(*self.related) if self.related else rows
 
     def misfits(self, rows: Sequence[Any], day: date) -> Iterable[Inconsistency]:
-        """Of those rows that do not fit. Its queries must not grow with the rows."""
+        """Return the inconsistencies found in `rows`. The number of queries must not grow with the rows."""
         raise NotImplementedError
 
     def sift(self, rows: QuerySet, day: date) -> Mapping[int, Sequence[Any]]:
-        """The keys of the rows that a home must read whole, each with what is already known of its misfits.
+        """Return a dict from the pk of each row that the home page must load in full to its findings so far.
 
-        It reads few columns, so that few writes renew it.
+        Only a few columns are read, so that few writes invalidate the cached result.
         """
         return dict.fromkeys(rows.order_by().values_list("pk", flat=True), ())
 
     def sifted_misfits(
         self, rows: Sequence[Any], day: date, sifted: Mapping[int, Sequence[Any]]
     ) -> Iterable[Inconsistency]:
-        """As `misfits`, of rows that `sift` has returned."""
+        """Return the inconsistencies in the rows that `sift` selected.
+
+        An override may reuse the findings in `sifted`.
+        """
         return self.misfits(rows, day)
 
     def pages(self) -> Mapping[Any, str]:
-        """The models whose pages show its mark, each with the lookup that leads there from a row."""
+        """Return a dict from each model whose page shows this rule's findings to the lookup from a row
+        to that model.
+        """
         return {self.model: "pk"}
 
     def shown_on(self, model: Any, key: Any) -> Q:
-        """The rows whose mark stands on the page of that row of `model`."""
+        """Return a Q for the rows whose inconsistencies are shown on the page of the `model` instance with the pk
+        `key`.
+        """
         return Q((self.pages()[model], key))
 
     def title_of(self, row: Any) -> str:
-        """Its kind and name."""
+        """Return the row's title: its kind and its name."""
         return f"{self.noun}：{row}"
 
     def url_of(self, row: Any) -> str:
-        """Its page."""
+        """Return the URL of the row's page."""
         return str(row.get_absolute_url())
 
     def departments_of(self, row: Any) -> list[Department]:
-        """Those by which `model.owned_by` finds it."""
+        """Return the departments responsible for the row. They must agree with `model.owned_by`."""
         return [getattr(row, "owner", None) or row.department]
 
     def audit_registers(self, row: Any) -> Iterator[str]:
-        """Where they depend on the row."""
+        """Yield the codes of the registers whose audit items show this row: by default `audited_in`."""
         yield self.audited_in
 
 
@@ -184,7 +201,7 @@ _RULES: dict[str, Rule] = {}
 
 
 def register[Declared: type[Rule]](rule: Declared, *arguments: Any) -> Declared:
-    """A class decorator. Called with `arguments` for its constructor, it registers one class several times."""
+    """Register a consistency rule class. Use it as a decorator, or call it once per set of constructor `arguments`."""
     declared = rule(*arguments)
     _RULES[declared.code] = declared
     return rule
@@ -192,7 +209,7 @@ def register[Declared: type[Rule]](rule: Declared, *arguments: Any) -> Declared:
 
 @cache
 def all_rules() -> Mapping[str, Rule]:
-    """By code; found on first use, as the task sources are."""
+    """Return all consistency rules by code, importing the apps' rule modules on first use."""
     autodiscover_modules(
         "consistency_rules",
         "contracts.consistency_rules",

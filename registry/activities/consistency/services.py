@@ -1,4 +1,7 @@
-"""対応不要: a misfit is dismissed with a reason, for as long as the fact behind it stays the same."""
+"""Services that dismiss an inconsistency (対応不要) and undo that.
+
+A dismissal lasts until the underlying facts change.
+"""
 
 from typing import Any
 
@@ -18,9 +21,9 @@ NO_MISFIT = "この事項は、解消されています。元のページを開�
 
 @transaction.atomic
 def dismiss_misfit(row: Any, *, rule: str, fact: str, reason: str, actor: Actor) -> Dismissal:
-    """Dismiss what the rule of this code says of `row`; `fact` is that of the misfit as it was shown.
+    """Dismiss, with a reason, the inconsistency that the rule with the code `rule` finds in the row.
 
-    Raises DomainError, ReasonRequired.
+    `fact` is the digest of the facts that the user saw, and must still be current. Raises DomainError, ReasonRequired.
     """
     misfit = _locked(row, rule, actor, "dismiss_misfit")
     code, case, present = misfit.key
@@ -39,7 +42,10 @@ def dismiss_misfit(row: Any, *, rule: str, fact: str, reason: str, actor: Actor)
 
 @transaction.atomic
 def undo_dismissal(row: Any, *, rule: str, reason: str, actor: Actor) -> Dismissal:
-    """対応不要の取消し: it is a task again. Raises DomainError, ReasonRequired."""
+    """Undo the dismissal (対応不要の取消し) of the row's inconsistency, which makes it a task again.
+
+    Raises DomainError, ReasonRequired.
+    """
     dismissal = _locked(row, rule, actor, "undo_dismissal").dismissal
     if dismissal is None:
         raise DomainError("この事項は、対応不要とされていません。既に取り消されていないか、確認してください。")

@@ -1,4 +1,4 @@
-"""The other entries of a relation, as they stand and as they would once a filing is accepted."""
+"""Loads the related entries that a constraint compares a row with, as stored or as if pending filings were accepted."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -10,19 +10,19 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from registry.activities.models import ActivityVersion, FiledVersion
 
-type Version = Any  # of an activity, a file or a record
+type Version = Any  # a version of an activity, a file or a record
 type Entries = list[list[Version]]  # each entry's versions, oldest first
-NOTICE = timedelta(days=30)  # so long before an accepted end it counts, since mending what depends on it takes time
+NOTICE = timedelta(days=30)  # an accepted end counts this long in advance, since fixing what depends on it takes time
 
 
 @dataclass(frozen=True)
 class RelatedVersions:
-    """The versions of `model` whose lookup `there` gives what a row has in `here`.
+    """A link from a row to the versions of `model` whose lookup `there` equals the row's field `here`.
 
-    identity   their foreign key to the entry
-    title      the columns of an entry's name; the first that is filled is shown
-    condition  of the link itself
-    ends       which versions are ends that have been accepted
+    identity   the versions' foreign key to their entry
+    title      the columns that name an entry; the first that is filled in is shown
+    condition  a further filter that the link must satisfy
+    ends       selects the versions that are accepted ends
     """
 
     noun: str
@@ -35,38 +35,41 @@ class RelatedVersions:
     ends: Q | None = None
 
     def linked(self, *conditions: Q | Exists) -> QuerySet:
-        """For a subquery: the versions that are linked to a row, in any state."""
+        """Return the versions, in any state, that are linked to the outer query's row, for use as a subquery."""
         link = Q((self.there, OuterRef(self.here)))
         versions: QuerySet = self.model.objects.filter(link, self.condition or Q(), *conditions)
         return versions.order_by()
 
     def exists(self, *conditions: Q | Exists) -> Q:
-        """Whether a row has such a version that was put into force."""
+        """Return a Q for the rows that have a linked version that meets `conditions` and has been put into force."""
         return Q(Exists(self.linked(Q(valid_from__isnull=False), *conditions)))
 
     def key(self, version: Version) -> str:
-        """The same for all versions of an entry."""
+        """Return a string that identifies the version's entry, and is the same for all its versions."""
         return f"{self.identity}-{version.serializable_value(self.identity)}"
 
     def named(self, version: Version) -> str:
-        """Its kind and name."""
+        """Return the entry's kind and name for a message, such as 業務「…」."""
         return f"{self.noun}「{next(filter(None, (getattr(version, name) for name in self.title)), '')}」"
 
 
 def activity_of(field: str = "activity", noun: str = "業務") -> RelatedVersions:
-    """The activity that a row names in `field`."""
+    """Return the link from a row to the versions of the activity that its foreign key `field` refers to."""
     return RelatedVersions(noun, ActivityVersion, "activity", here=field, there="activity")
 
 
 @dataclass(frozen=True)
 class RegisterSnapshot:
-    """The registers on `day`, with the undecided versions in `pending` taken as accepted."""
+    """The registers as of `day`, with the undecided versions in `pending` treated as accepted."""
 
     day: date
     pending: Sequence[Version] = ()
 
     def entries(self, source: RelatedVersions, rows: Sequence[Version], columns: Sequence[str] | None) -> list[Entries]:
-        """For each row. It reads `columns` beside names and periods, or with None whole versions."""
+        """Return, for each row, its related entries, each as a list of versions from the oldest.
+
+        Only names, periods and `columns` are loaded, or whole versions if `columns` is None.
+        """
         keys = [row.serializable_value(source.here) for row in rows]
         found: dict[int, dict[str, list[Version]]] = defaultdict(lambda: defaultdict(list))
         stored = list(self._versions(source, {*keys} - {None}, columns))
@@ -77,17 +80,25 @@ class RegisterSnapshot:
             if version.ends_on is None:
                 version.valid_from = version.valid_from or self.day
                 earlier.append(version)
-            elif earlier:  # an activity or a file names its first day without force, a record its last day
+            # for an activity or a file `ends_on` is the first day out of force; for a record, the last day in force
+            elif earlier:
                 days = 0 if isinstance(version, FiledVersion) else 1
                 earlier[-1].valid_to, earlier[-1].is_ending = version.ends_on + timedelta(days=days), True
         return [[versions for versions in found[key].values() if versions] for key in keys]
 
     def is_over(self, version: Version) -> bool:
-        """Of one that `entries` gave. A period that merely runs out may yet be renewed, so it gets no notice."""
+        """Return whether a version from `entries` has ended, or has an accepted or pending end that already counts.
+
+        A period that merely runs out may still be renewed, so it does not count in advance.
+        """
         return version.valid_to is not None and (version.valid_to <= self.day or version.is_ending)
 
     def _ending(self, source: RelatedVersions, versions: Sequence[Version]) -> set[int]:
-        """Those whose accepted end is near. Mostly none can be, and then no step of a proposal renews the result."""
+        """Return the pks of the versions that have an accepted end within `NOTICE`.
+
+        Usually no version ends that soon. The query is then skipped, so that proposal steps do not invalidate the
+        cached result.
+        """
         near = [one.pk for one in versions if one.valid_to and self.day < one.valid_to <= self.day + NOTICE]
         if not (source.ends and near):
             return set()

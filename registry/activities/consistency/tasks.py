@@ -1,4 +1,4 @@
-"""The misfits on the home: a line for each row or cause, and one for all that came in so from the former register."""
+"""Task sources for inconsistencies: one task per row or cause, and one for all those inherited by migration."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -20,16 +20,18 @@ from registry.activities.models import Dismissal
 
 
 class InconsistencyTask(NamedTuple):
-    """`is_own`: the user's task, and not only watched."""
+    """A home page task for one or more inconsistencies. `is_own` is False if the user only watches it."""
 
     is_own: bool
     task: Task
     department: str = ""
-    row: Model | None = None  # the entry that does not fit, if the line is about only one
+    row: Model | None = None  # the inconsistent entry, if the task is about only one
 
 
 class Misfits(TaskSource):
-    """Those of the user's departments, and those that the office settles."""
+    """The task source for the inconsistencies that the user's departments, or the user as office staff,
+    must resolve.
+    """
 
     code, title, order = "misfits", "台帳の点検", 125
     verb = "台帳の不備を解消する"
@@ -37,7 +39,7 @@ class Misfits(TaskSource):
     actions, list_url = ("dismiss_misfit",), reverse_lazy("misfit_list")
     counted_in: str | None = "misfit_list"
     is_computed, memo = True, code
-    queryset, has_rows = Dismissal.objects.none(), False  # the rules have the rows
+    queryset, has_rows = Dismissal.objects.none(), False  # the rules supply the rows
     kept_with = __name__
 
     def read(self, rows: QuerySet) -> list[InconsistencyTask]:
@@ -47,7 +49,7 @@ class Misfits(TaskSource):
             if side := queries.task_side(self.user, own, one):
                 together[side == queries.OWN, _line_key(one, side)].append(one)
         for (mine, key), its in list(together.items()):
-            if key and len(urls := {one.url for one in its}) == 1 and key not in urls:  # the only row of its cause
+            if key and len(urls := {one.url for one in its}) == 1 and key not in urls:  # the cause has only one row
                 together[mine, its[0].url] += together.pop((mine, key))
         waited_for = {CHANGE} if is_office else {CHANGE, OFFICE}
         lines = [
@@ -74,7 +76,7 @@ class Misfits(TaskSource):
 
 
 class WatchedMisfits(Misfits):
-    """The office sees those of all departments."""
+    """The task source through which the privacy office watches the inconsistencies that departments must resolve."""
 
     code, title, roles = "watched_misfits", "所管課が対応する台帳の点検", [Role.OFFICE]
     late_verb = "所管課に対応を督促する"
@@ -86,7 +88,7 @@ class WatchedMisfits(Misfits):
 
 
 def _place(line: InconsistencyTask) -> tuple[bool, bool, date]:
-    """Neither the summary nor a legal duty is cut off, and the nearest days follow them."""
+    """Return a sort key that puts the undated summary and legal duties first, so they are not cut off, then by day."""
     task = line.task
     return bool(task.day), task.priority is not Priority.PROMPT, task.day or date.max
 
@@ -102,7 +104,7 @@ def _only_row(misfits: Sequence[Inconsistency]) -> Model | None:
 
 
 def _department(misfits: Sequence[Inconsistency]) -> str:
-    """Empty where they are of several."""
+    """Return the department names that all the inconsistencies share, or "" if they differ."""
     names = {one.department_names for one in misfits}
     return names.pop() if len(names) == 1 else ""
 
@@ -135,7 +137,7 @@ def _has_legal_duty(misfits: Sequence[Inconsistency]) -> bool:
 
 
 def _due(misfit: Inconsistency) -> date:
-    since = cast(date, misfit.since)  # a mere warning, which has none, is no task
+    since = cast(date, misfit.since)  # only a mere warning has none, and that is not a task
     if misfit.rule.is_deadline or misfit.rule.is_foreseen:
         return since - timedelta(days=1)
     return since + timedelta(days=Misfits.assumed_days)

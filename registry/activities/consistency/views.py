@@ -1,4 +1,4 @@
-"""The list of misfits, and the forms that dismiss one and undo that."""
+"""The list of inconsistencies, and the forms that dismiss one and undo a dismissal."""
 
 from collections.abc import Callable
 from typing import Any
@@ -29,7 +29,7 @@ _STATES: dict[str, Callable[[Inconsistency], bool]] = {
 
 
 class CauseFilter(ParameterFilter):
-    """Where a row of the home leads that stands for several misfits."""
+    """The list filter by common cause, which a home page task for several inconsistencies links to."""
 
     def describe(self, value: str) -> str:
         return "原因が同じもの"
@@ -64,7 +64,7 @@ class MisfitListView(ListView):
         if side := self.values.get("task"):
             own = queries.own_departments(self.user)
             found = [misfit for misfit in found if queries.task_side(self.user, own, misfit) == side]
-            if cause:  # the home counts the inherited ones in a row of their own
+            if cause:  # the home page counts the migrated ones in a separate row
                 found = [misfit for misfit in found if not misfit.is_inherited]
         self.counts = {("state", state): sum(map(holds, found)) for state, holds in _STATES.items()}
         return list(filter(_STATES[self.values.get("state", "")], found))
@@ -74,12 +74,12 @@ class MisfitListView(ListView):
 
 
 class DismissForm(ReasonForm):
-    # Empty on the page of a misfit that is gone, which the service then says.
+    # Empty if the inconsistency was already resolved when the page opened; the service then reports that.
     fact = forms.CharField(label="点検した内容", widget=forms.HiddenInput, required=False)
 
 
 class MisfitFormView(ServiceFormView):
-    """A form about what the URL's rule says of a row."""
+    """The base view for a form about the inconsistency that the URL's rule finds in a row."""
 
     template_name = "registry/misfit.html"
 

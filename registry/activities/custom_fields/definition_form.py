@@ -1,4 +1,4 @@
-"""The form of a custom field under マスタ管理."""
+"""The form that defines a custom field, under master data (マスタ管理)."""
 
 from copy import copy
 from typing import Any
@@ -13,7 +13,10 @@ from registry.activities.models.custom_fields import LONGEST_LABEL, Option, Opti
 
 
 class CustomFieldForm(forms.ModelForm):
-    """Each stored choice has a box of its own, so that a new label is never taken for a new choice."""
+    """The form that creates or edits a custom field's definition.
+
+    Each stored choice has its own input, so that a renamed choice is never mistaken for a new one.
+    """
 
     optional_notes = {"new_options": "選択する項目の場合のみ", "options": "下の欄で変更します"}
 
@@ -106,7 +109,10 @@ class CustomFieldForm(forms.ModelForm):
         ]
 
     def _require_confirmation(self) -> None:
-        """The values were typed for the staff's eyes, so the first press only says how many they are."""
+        """Add an error that says how many values will be published, unless the user has already confirmed that count.
+
+        The values were entered for staff only, so publishing them takes a second submission.
+        """
         if self.cleaned_data["confirmed_count"] == self.count_to_publish:
             return
         self.data = copy(self.data)

@@ -13,7 +13,10 @@ from registry.activities.models import CustomField, FiledVersion
 
 
 def add_custom_fields(form: ProjectModelForm) -> None:
-    """A field that was defined after the page was opened is left out, so that it is neither required nor emptied."""
+    """Add a form field for each custom field that applies to the form's version.
+
+    A field that was defined after the page was opened is left out, so that it is neither required nor emptied.
+    """
     version = form.instance
     for field in values.fields_of(version):
         if not form.is_bound or field.name in form.data or explicit_answers.was_asked(form, field.name):
@@ -42,7 +45,7 @@ def _form_field(field: CustomField, version: FiledVersion) -> forms.Field:
 
 
 def custom_conflicts(form: forms.BaseForm, current: FiledVersion) -> list[Difference]:
-    """Return where a form that came too late differs from the stored version."""
+    """Return the custom fields in which a stale form's input differs from the stored version."""
     typed = copy(current)
     values.fill(typed, form.cleaned_data)
     return values.differences(current, typed)

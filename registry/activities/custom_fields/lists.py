@@ -23,9 +23,12 @@ GROUP = "独自項目"
 
 
 def with_custom_columns(columns: Sequence[Column], register: str, path: str = "custom_values") -> list[Column]:
-    """`path` leads from a row of the list to its values, so the cells cost no query."""
+    """Return the list's columns plus an on-request column for each of the register's custom fields.
+
+    `path` is the attribute path from a row to its custom values, so that the cells need no query.
+    """
     taken = {column.name for column in columns}
-    # The choices are counted in the query that a standard column of both registers needs anyway.
+    # Count the choices in the query that `has_sensitive`, a column of both registers, needs anyway.
     found = [replace(column, is_counted_together=column.expression == "has_sensitive") for column in columns]
     past_labels = cache(lambda: list(CustomField.history.values_list("id", "label")))
     for field in defined_fields(register):
@@ -59,12 +62,15 @@ def _text(field: CustomField, path: str, row: object) -> str:
 
 
 def _stored_text(field: CustomField) -> Cast:
-    """Without the cast, a lookup would read its own argument as JSON."""
+    """Return an expression for the custom field's stored value as text.
+
+    Without the cast, a lookup would interpret its own argument as JSON.
+    """
     return Cast(KT(f"custom_values__{field.name}"), TextField())
 
 
 class CustomFieldsAdmin(ListAdmin):
-    """The admin of a register's versions shows and searches their custom values."""
+    """An admin for a register's versions that also shows and searches their custom field values."""
 
     def get_fieldsets(self, request: HttpRequest, obj: Model | None = None) -> list:
         fieldsets = super().get_fieldsets(request, obj)
@@ -79,7 +85,7 @@ class CustomFieldsAdmin(ListAdmin):
         words = list(smart_split(search_term))
         if not (fields and 0 < len(words) <= MOST_WORDS):
             return found, has_duplicates
-        # As in Django's own search, each word may stand in another field.
+        # As in Django's own search, each word may match a different field.
         every_word = Q()
         for word in words:
             standard, _ = super().get_search_results(request, queryset, word)

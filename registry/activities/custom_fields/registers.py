@@ -1,4 +1,4 @@
-"""Adds the custom fields to what the filing procedure reads and writes of a version."""
+"""Adds the custom fields to the version values that the filing procedure reads and writes."""
 
 from collections.abc import Mapping
 

@@ -19,7 +19,10 @@ from registry.activities.models.custom_fields import defined_fields
 
 
 class CustomColumn(Column):
-    """It also reads the former labels of its field and its choices, so that an earlier export still fits."""
+    """An import and export column for a custom field.
+
+    It also accepts the earlier labels of the field and its choices, so that an older export can still be imported.
+    """
 
     def __init__(self, field: CustomField, former_states: Sequence[CustomField]) -> None:
         offered = [option["label"] for option in field.options if not option["is_retired"]]
@@ -40,7 +43,10 @@ class CustomColumn(Column):
         self._refuse_retired(instance)
 
     def _refuse_retired(self, draft: Draft) -> None:
-        """An entry keeps a retired choice that it has today, or in a version that is still to come."""
+        """Raise ValueError if the imported row newly selects a retired choice.
+
+        An entry may keep a retired choice that it has today, or in a future version.
+        """
         added = set(self._field.codes_in(draft.values)) - set(self._field.codes_in(draft.state))
         versions = draft.standing.versions if draft.standing else []
         for version in versions:
@@ -54,7 +60,11 @@ class CustomColumn(Column):
                 )
 
     def _keeps_standing(self, draft: Draft) -> bool:
-        """A choice may be called 「－」, which the reader takes for an empty cell."""
+        """Return whether the stored value must be kept instead of the imported cell's.
+
+        It is also kept if the cell equals the exported value, because a choice may be named 「－」, which is read as
+        empty.
+        """
         stored = self.export(draft.state)
         if stored and draft.record and plain(stored) == plain(draft.record.typed.get(self.label)):
             return True
@@ -74,13 +84,14 @@ def _widget(field: CustomField, former_states: Sequence[CustomField]) -> Text:
     if field.kind == CustomField.Kind.SINGLE:
         return Choice(labels, former_codes)
     widget = CustomChoices(labels, former_codes)
-    if listed(widget.joint.join(labels.values())) != list(labels.values()):  # as after a bracket that is never closed
+    # the labels do not split back, as when one has an unclosed bracket
+    if listed(widget.joint.join(labels.values())) != list(labels.values()):
         widget.joint = "\n"
     return widget
 
 
 class CustomFieldsResource(VersionedResource):
-    """The custom columns follow the register's own."""
+    """An import and export resource that adds a column for each custom field after the register's own columns."""
 
     custom_kinds = dict(CustomField.Kind.choices)
 
@@ -97,7 +108,7 @@ class CustomFieldsResource(VersionedResource):
         return super().state_of(entry, version) | custom
 
     def life_of(self, draft: Draft) -> Life:
-        """A field for which the file has no column keeps its value."""
+        # A custom field for which the file has no column keeps its value.
         life = super().life_of(draft)
         changed = [field for field in self.custom_fields if field.name in life.extras]
         if changed:

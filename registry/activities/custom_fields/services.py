@@ -16,9 +16,9 @@ from registry.activities.models.custom_fields import LONGEST_LABEL, Option
 from registry.filing.timeline import TIMELINES
 
 ACTION = "edit_reference"
-MOST_FIELDS = 150  # of a register: with its own columns, an export must stay within an import's MAX_COLUMNS
+MOST_FIELDS = 150  # per register: with the standard columns, an export must stay within an import's MAX_COLUMNS
 MOST_OPTIONS = 100
-# By register, the versions that residents can read today. The app `public` fills it in.
+# By register, a function that returns the versions published to residents today. The app `public` fills it in.
 PUBLISHED_VERSIONS: dict[str, Callable[[], QuerySet]] = {}
 
 _TABLES = {"activity": "registry", "file": "files"}
@@ -35,7 +35,7 @@ def create_custom_field(
     reason: str = "",
     **flags: object,
 ) -> CustomField:
-    """Add a field after the others. Raises NotPermitted and ValidationError."""
+    """Create a custom field, positioned after the existing ones. Raises NotPermitted and ValidationError."""
     rules.require_action(actor, ACTION)
     position = CustomField.objects.aggregate(last=Max("position", default=0))["last"] + 1
     field = CustomField(register=register, label=label, kind=kind, position=position, options=with_options([], choices))
@@ -46,7 +46,10 @@ def create_custom_field(
 
 
 def with_options(options: Sequence[Option], labels: Iterable[str]) -> list[Option]:
-    """No choice is ever removed, so their number gives a code that was never used."""
+    """Return `options` plus a new choice for each label.
+
+    Choices are never removed, so numbering them by position always gives an unused code.
+    """
     found = list(options)
     for label in labels:
         found.append(Option(code=f"c{len(found) + 1}", label=label, is_retired=False))
@@ -54,7 +57,10 @@ def with_options(options: Sequence[Option], labels: Iterable[str]) -> list[Optio
 
 
 def check_room(register: str) -> None:
-    """Retired fields count, because they are exported too."""
+    """Raise ValidationError if the register already has the maximum number of custom fields.
+
+    Retired fields count, because they are exported too.
+    """
     if CustomField.objects.filter(register=register).count() >= MOST_FIELDS:
         raise ValidationError(
             f"独自項目は、使用を終了したものを含めて、台帳ごとに{MOST_FIELDS}個までです。"
@@ -63,7 +69,10 @@ def check_room(register: str) -> None:
 
 
 def check_label(label: str, register: str, own_key: int | None = None) -> None:
-    """A file's column and a line of the history are known by their label alone."""
+    """Raise ValidationError if a custom field's label is empty, too long or already used in the register.
+
+    Labels must be unique, because an import column and a line of the history are identified by label alone.
+    """
     if not heading_key(label) or len(label) > LONGEST_LABEL:
         raise ValidationError(f"項目名は、記号以外の文字を含む{LONGEST_LABEL}文字以内の名称にしてください。")
     columns = registers.get(_TABLES[register]).resource().columns
@@ -96,10 +105,13 @@ def check_options(options: Sequence[Option], kind: str) -> None:
 
 
 def was_used(field: CustomField) -> bool:
-    """A value that is left only in the history must stay readable too."""
+    """Return whether any version has ever had a value for the custom field.
+
+    The history counts too, because a value that remains only there must stay readable.
+    """
     return bool(TIMELINES[field.register].model.history.filter(custom_values__has_key=field.name).exists())
 
 
 def count_publishable(field: CustomField) -> int:
-    """Return how many of its values residents can read once the field is public."""
+    """Return how many of the custom field's values residents could read if the field were public."""
     return PUBLISHED_VERSIONS[field.register]().filter(custom_values__has_key=field.name).count()

@@ -1,4 +1,4 @@
-"""The custom rows of a sheet. A registered sheet keeps the labels of its time, which the audit trail holds."""
+"""Prints custom fields on a sheet. A registered sheet keeps the labels of its time, read from the audit trail."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
@@ -12,7 +12,7 @@ from registry.activities.models import CustomField, FiledVersion
 from registry.activities.models.custom_fields import Values, defined_fields
 from registry.filing.states import ActivityStatus
 
-KEY = "custom"  # among a sheet's values
+KEY = "custom"  # the key of the custom fields in a sheet's values
 
 Trail = list[tuple[datetime, CustomField]]
 
@@ -30,7 +30,7 @@ def boxes(fields: Iterable[CustomField], values: Values) -> list[CustomBox]:
 
 
 def marked(box: CustomBox) -> CustomBox:
-    """Among public boxes, an internal one must say that it is not for residents."""
+    """Return the printed custom field with "internal use" (庁内用) added to its label, unless it is public."""
     if box.is_public:
         return box
     return box._replace(label=f"{box.label}\n{INTERNAL_MARK}")
@@ -43,7 +43,7 @@ def rows(custom_boxes: Sequence[CustomBox], blank: str = "") -> list[PrintedRow]
 
 
 def sheet_values(version: FiledVersion) -> dict[str, list[CustomBox]]:
-    """Return what the staff's sheet prints beside the standard values."""
+    """Return the version's custom fields as extra values for the staff's sheet; `{}` if there are none."""
     fields = version.printed_fields
     if fields is None:
         fields = _printed_fields([version])[version.pk]
@@ -52,7 +52,7 @@ def sheet_values(version: FiledVersion) -> dict[str, list[CustomBox]]:
 
 
 def complete(versions: Sequence[FiledVersion], today: date) -> None:
-    """Read the definitions for many sheets at once."""
+    """Set `printed_fields` on each version, reading the custom field definitions for all of them at once."""
     if versions:
         fields = _printed_fields(versions)
         for version in versions:
@@ -60,7 +60,7 @@ def complete(versions: Sequence[FiledVersion], today: date) -> None:
 
 
 def with_registration_time(versions: QuerySet) -> QuerySet:
-    """Add `registered_at`: when each got its state, or last had a custom value corrected."""
+    """Annotate the versions with `registered_at`: when each last changed its status or its custom values."""
     history = versions.model.history
     same = Q(status=OuterRef(OuterRef("status")), custom_values=OuterRef(OuterRef("custom_values")))
     other_since = history.filter(~same, id=OuterRef("id"), history_id__gte=OuterRef("history_id"))
@@ -71,7 +71,7 @@ def with_registration_time(versions: QuerySet) -> QuerySet:
 
 def _printed_fields(versions: Sequence[FiledVersion]) -> dict[int, list[CustomField]]:
     register = versions[0].REGISTER
-    if not getattr(versions[0], "has_custom_fields", True):  # as `registry.sheets.printable` has read it
+    if not getattr(versions[0], "has_custom_fields", True):  # annotated by `registry.activities.sheets.printable`
         return {version.pk: [] for version in versions}
     registered = [version for version in versions if version.status == ActivityStatus.REGISTERED]
     is_timed = bool(registered) and hasattr(registered[0], "registered_at")
@@ -106,7 +106,7 @@ def _fields_at(moment: datetime, trail: Trail, present: Sequence[CustomField], v
     for field in present:
         old = earlier.get(field.pk)
         if old and set(field.codes_in(values)) <= old.option_labels.keys():
-            old.is_public = field.is_public  # what may be handed out is decided today
+            old.is_public = field.is_public  # the current setting decides what may be published
             fields.append(old)
         elif field.name in values:  # a clock that was set back must not hide a value
             fields.append(field)

@@ -1,4 +1,4 @@
-"""Reads and sets a version's custom values. Services take each beside the other `values`, under its field's name."""
+"""Reads and sets a version's custom field values. Services receive them in `values`, keyed by field name."""
 
 from collections.abc import Iterable, Mapping, Sequence
 
@@ -8,7 +8,7 @@ from nerima_core.history.conflicts import Difference
 from registry.activities.models import CustomField, FiledVersion
 from registry.activities.models.custom_fields import KEY_PREFIX, CustomValuesField, Value, Values, defined_fields
 
-INTERNAL_MARK = "（庁内用）"  # behind the label of a field that is not public
+INTERNAL_MARK = "（庁内用）"  # appended to the label of a field that is not public
 
 
 def is_custom(name: str) -> bool:
@@ -20,7 +20,10 @@ def fields_of(version: FiledVersion) -> list[CustomField]:
 
 
 def by_name(version: FiledVersion) -> dict[str, Value]:
-    """Include the empty fields, so that any two versions can be compared key by key."""
+    """Return a dict from each custom field's name to the version's value.
+
+    Empty fields are included, so that any two versions can be compared key by key.
+    """
     return {field.name: field.value_in(version.custom_values) for field in defined_fields(version.REGISTER)}
 
 
@@ -40,7 +43,10 @@ def fill(version: FiledVersion, values: Mapping[str, object]) -> None:
 
 
 def merged(stored: Values, fields: Iterable[CustomField], values: Mapping[str, object]) -> Values:
-    """Return a new mapping, because the copies of a version share the stored one."""
+    """Return the stored custom values updated with the validated `values` of `fields`, without the empty ones.
+
+    The result is a new dict, because copies of a version share the stored one.
+    """
     found = dict(stored) | {field.name: _cleaned(field, values[field.name]) for field in fields}
     return {name: value for name, value in found.items() if value}
 
@@ -59,7 +65,10 @@ def _cleaned(field: CustomField, value: object) -> Value:
 
 
 def required_fields(version: FiledVersion) -> list[CustomField]:
-    """Only a new filing has any, so that a field never holds up the change of an older entry."""
+    """Return the custom fields that the version must fill in.
+
+    Only a new entry's filing has any, so that a required field never blocks a change to an older entry.
+    """
     if version.replaces_id or version.valid_from:
         return []
     return [field for field in defined_fields(version.REGISTER) if field.is_required and not field.is_retired]
@@ -77,7 +86,7 @@ def public_values(version: FiledVersion) -> dict[str, Value]:
 
 
 def with_internal_values(version: FiledVersion, source: FiledVersion) -> dict[str, Value]:
-    """Return the public values of `version` and the other values of `source`."""
+    """Return the public custom values of `version`, combined with the non-public ones of `source`."""
     public = public_values(source)
     internal = {name: value for name, value in source.custom_values.items() if name not in public}
     return public_values(version) | internal
@@ -88,7 +97,7 @@ def differences(before: FiledVersion, after: FiledVersion) -> list[Difference]:
 
 
 def search_texts(versions: Sequence[FiledVersion]) -> dict[int, dict[str, str]]:
-    """Return the texts of each version by label."""
+    """Return a dict from version pk to its custom field texts by label, for the search index."""
     filled = [version for version in versions if version.custom_values]
     if not filled:
         return {}
@@ -97,6 +106,6 @@ def search_texts(versions: Sequence[FiledVersion]) -> dict[int, dict[str, str]]:
 
 
 def entries_using(model: type[FiledVersion], fields: Iterable[CustomField]) -> set[int]:
-    """Return the keys of the activities or files with a version that has a value in one of the fields."""
+    """Return the pks of the activities or files with a version that has a value in one of the custom fields."""
     versions = model._default_manager.filter(custom_values__has_any_keys=[field.name for field in fields])
     return set(versions.values_list(str(model.REGISTER), flat=True))

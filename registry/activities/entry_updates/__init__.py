@@ -1,5 +1,5 @@
-"""変更の一括反映: the fields of 業務 and files that copy a fact, and the one step that brings them up to date.
+"""Entry updates (変更の一括反映): one step that refreshes the activity and file fields that copy a fact from elsewhere.
 
-`sources` declares a copy, `queries` finds the outdated ones by cause, and `services` rewrites them (docs/tasks.md).
-`steps` does that entry by entry, and `jobs` hands it to the worker.
+`sources` declares the copied facts, `queries` finds outdated copies by cause, and `services` rewrites them
+(docs/tasks.md). `steps` does that entry by entry, and `jobs` hands it to the worker.
 """

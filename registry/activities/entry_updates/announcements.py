@@ -1,4 +1,4 @@
-"""Whichever page saves a source says how many entries now differ from it."""
+"""Tells the user, after a copied fact is saved, how many register entries have become outdated."""
 
 from collections.abc import Sequence
 
@@ -15,7 +15,11 @@ from registry.activities.entry_updates.sources import SOURCES
 
 
 def announce_outdated_entries(request: HttpRequest, written: Sequence[Model]) -> None:
-    """The office is notified where the user may not update them. It costs no query unless a source was written."""
+    """Queue a message saying how many register entries the rows in `written` have made outdated.
+
+    If the user may not update those entries, the privacy office is notified too. No query runs unless one of the rows
+    is the source of a copied fact.
+    """
     saved = [row for row in written if any(type(row) in source.saved_in for source in SOURCES)]
     if not (saved and isinstance(request.user, User)):
         return

@@ -1,4 +1,4 @@
-"""The organization as a source: what each unit has been called, and the 責任者 of a 業務."""
+"""Finds text that a reorganization has outdated: former names of units, and an activity's responsible (責任者)."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -19,12 +19,15 @@ from registry.filing.states import ActivityStatus
 
 
 def cause_of(since: date | None) -> Cause:
-    """All successions of one day are one reorganization. What was edited in place has no day."""
+    """Return the cause for a reorganization on `since`. All successions of one day are one reorganization.
+
+    `since` is None for a name or title that was edited in place, which has no date.
+    """
     return Cause("organization", since, f"{format_date(since)}の組織改正" if since else "組織の名称・職名の変更")
 
 
 class Units:
-    """Every unit as it is, and all that the trail says it was; two queries."""
+    """The organization's units, with their current values, their history rows and their successions; two queries."""
 
     def __init__(self) -> None:
         self.present: dict[int, Department] = {}
@@ -41,7 +44,10 @@ class Units:
         self.has_changed = bool(self.ties) or any(row != rows[0] for rows in self.trail.values() for row in rows)
 
     def heir(self, pk: int, day: date) -> tuple[Department | None, date | None]:
-        """Who does its work on `day`, and since when if that is another. None after a split or an abolition."""
+        """Return the unit that does the work of unit `pk` on `day`, and the date on which it took over.
+
+        The date is None if that is still unit `pk`. Both are None after a split, or an abolition without a successor.
+        """
         unit, since = self.present[pk], None
         while unit.valid_to is not None and unit.valid_to <= day:
             after = [self.present[after] for before, after, _ in self.ties if before == unit.pk]
@@ -51,35 +57,49 @@ class Units:
         return unit, since
 
     def line(self, pk: int, day: date) -> Iterator[tuple[int, date | None]]:
-        """The unit, then all whose work it has on `day`, each with the day on which that came to it."""
+        """Yield `(pk, None)`, then each predecessor as of `day`, with the date on which its work passed
+        to unit `pk`.
+        """
         yield pk, None
         for before, after, since in self.ties:
             if after == pk and since <= day:
                 yield from ((one, since) for one, _ in self.line(before, since - timedelta(days=1)))
 
     def cause(self, text: str, pk: int, day: date, spellings: Callable[[int], Iterable[str]]) -> Cause | None:
-        """The change before which `text` was among the `spellings` of the unit or of a predecessor."""
+        """Return the organizational change that outdated `text`, or None if no spelling matches it.
+
+        `spellings` returns a unit's names or titles. They are tried for unit `pk`, then for each of its predecessors.
+        """
         key = name_key(text)
         found = (since for one, since in self.line(pk, day) if key and key in map(name_key, spellings(one)))
         return next(map(cause_of, found), None)
 
     def names(self, pk: int | None, levels: int = len(DepartmentKind)) -> set[str]:
-        """All that it has been called: alone, and after the units above it. Two units may have swapped places."""
+        """Return every name that the unit has had, both alone and prefixed with the names of its parent units.
+
+        `levels` limits the recursion, because two units may have swapped places.
+        """
         places = {(row.name, row.parent_id) for row in self.trail.get(pk or 0, ()) if levels}
         return {above + name for name, parent in places for above in ("", *self.names(parent, levels - 1))}
 
     def titles(self, pk: int) -> set[str]:
-        """All that its head has been called, in the same way."""
+        """Return every title that the unit's head has had, both alone and prefixed with the names of its
+        parent units.
+        """
         titled = [row for row in self.trail[pk] if row.head_title]
         return {above + row.head_title for row in titled for above in ("", *self.names(row.parent_id))}
 
     def organs(self, pk: int) -> set[str]:
-        """All that the 実施機関 above it has been called."""
+        """Return every name that the organ (実施機関) above the unit has had."""
         above = reached([pk], [(one, row.parent_id or one) for one, rows in self.trail.items() for row in rows])
         return {row.name for one in above for row in self.trail[one] if row.parent_id is None}
 
     def title(self, unit: Department) -> str:
-        """Its head's. One that begins with the name of its 部 follows where only the 部 was edited."""
+        """Return the title of the unit's head, with a former name of the parent unit at its start replaced by the
+        current one.
+
+        This covers a division (部) that was renamed without editing the titles below it.
+        """
         if unit.parent is None:
             return unit.head_title
         former = {row.name for own in self.trail[unit.pk] for row in self.trail.get(own.parent_id, ())}
@@ -87,7 +107,10 @@ class Units:
 
 
 def is_written_for(text: str, unit: Department, name: str, ward: str = "") -> bool:
-    """Whether `text` is `name` alone, or after the present names of the units above `unit`."""
+    """Return whether `text` is `name`, alone or prefixed with the current names of the units above `unit`.
+
+    `text` may also begin with `ward`, the municipality's name.
+    """
     spellings = [name]
     for above in unit.lineage[1:]:
         spellings.append(above.name + spellings[-1])
@@ -96,7 +119,10 @@ def is_written_for(text: str, unit: Department, name: str, ward: str = "") -> bo
 
 @register
 class HeadTitles(CopiedFactSource):
-    """A move carries the title by itself (`registry.moving`); this finds the rest."""
+    """Finds activities whose responsible (責任者) is still a former title of the department's head.
+
+    Moving an activity (`registry.activities.moving`) updates the title already; this source finds the other cases.
+    """
 
     register, fields, reads, saved_in = ACTIVITIES, ["responsible"], ["department_id"], [Department]
 

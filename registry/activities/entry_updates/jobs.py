@@ -1,4 +1,4 @@
-"""変更の一括反映 and its undo as jobs, and the chore for the updates that have no job."""
+"""Queues entry updates (変更の一括反映) and their undos as jobs, and finishes the updates that have no job."""
 
 from datetime import date, datetime
 
@@ -18,14 +18,17 @@ from registry.activities.models import EntryUpdate
 
 @transaction.atomic
 def start_undo(update: EntryUpdate, *, reason: str, actor: User) -> Job:
-    """Record the undo now, which stops an update that is running, and leave the entries to the worker."""
+    """Record the undo at once, which stops a running update, and queue a job that restores the entries."""
     if not update.is_being_undone:
         services.record_undo(update, reason=reason, actor=actor)
     return services.start_job(f"{update}の取消し", undone=update.pk, reason=reason, actor=actor)
 
 
 def queue_due(today: date, requester: User) -> None:
-    """Give each due update one job. It belongs to whoever entered the update, or else to `requester`."""
+    """Queue a job for each due entry update that has none.
+
+    The job belongs to the user who entered the update, or else to `requester`.
+    """
     for update in EntryUpdate.objects.due(today):
         if _jobs_of(update).exists():  # read first, so that the page need not wait for the write lock
             continue
@@ -38,14 +41,14 @@ def queue_due(today: date, requester: User) -> None:
 
 
 def finish_without_job(now: datetime) -> None:
-    """Carry out the updates whose day has come, and those whose job has given up."""
+    """Carry out the due or half-finished entry updates that have no queued or running job."""
     unfinished = EntryUpdate.objects.unfinished(timezone.localdate(now))
     left = [update for update in unfinished if not _jobs_of(update).filter(state__in=UNFINISHED).exists()]
     error_isolation.each(left, _finish)
 
 
 def _finish(update: EntryUpdate) -> None:
-    """Whoever has heard that the job failed also hears how its work has ended."""
+    """Carry out the rest of the update, and notify the owner of its last job, who was told that the job had failed."""
     progress = Progress()
     services.carry_out(update, SYSTEM, progress)
     if job := _jobs_of(update).order_by("pk").last():

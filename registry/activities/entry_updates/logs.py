@@ -1,4 +1,4 @@
-"""What an update logs of each entry for its undo, and the locks under which that is written and compared."""
+"""Helpers for an entry update's undo log: digests that detect later changes to an entry, and the row locks."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -8,11 +8,14 @@ from typing import Any
 from registry.activities.entry_updates.sources import SOURCES, CopiedFactSource, copied_fields
 from registry.filing.states import ActivityStatus
 
-Logged = Mapping[str, Any]  # what `EntryUpdate.undo_log` has of one entry
+Logged = Mapping[str, Any]  # one entry's record in `EntryUpdate.undo_log`
 
 
 def source_of(entry: Logged) -> type[CopiedFactSource]:
-    """The sources of one register write and publish alike."""
+    """Return a source class for the logged entry's register.
+
+    Any will do, because all sources of one register write and publish in the same way.
+    """
     return next(source for source in SOURCES if source.register.identity == entry["register"])
 
 
@@ -31,7 +34,10 @@ def states(logged: Sequence[Logged]) -> list[str]:
 
 
 def lock(entries: Iterable[tuple[type[CopiedFactSource], int]]) -> None:
-    """Lock in the order of `Register.locked`: the identity, then its versions; 業務 before files."""
+    """Lock the rows and the versions of the given entries, each a (source class, primary key) pair.
+
+    The order is that of `Register.locked`: the entry's row before its versions, and activities before files.
+    """
     keys = defaultdict(list)
     for source, identity in entries:
         keys[source.register].append(identity)

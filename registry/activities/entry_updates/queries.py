@@ -1,4 +1,4 @@
-"""The entries that are outdated, by cause."""
+"""Finds the register entries whose copied text is outdated, grouped by the change that caused it."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -13,14 +13,17 @@ from registry.activities.entry_updates.sources import SOURCES, Cause, CopiedFact
 from registry.activities.models import EntryUpdate
 
 Found = dict[Cause, list[OutdatedEntry]]
-Trail = dict[int, Any]  # as `ResultCache.get` takes it
-# Apart, so that a write to a register reads that register's copies again, and not their sources.
+Trail = dict[int, Any]  # the `trail` argument of `ResultCache.get`
+# Two caches, so that a write to a register reloads only that register's entries, and not the source facts.
 _FACTS: ResultCache[CopiedFactSource] = ResultCache()
 _ENTRIES: ResultCache[Found] = ResultCache()
 
 
 def outdated(today: date, sources: Iterable[type[CopiedFactSource]] = SOURCES, trail: Trail | None = None) -> Found:
-    """All of them, whatever the office has decided; all users share the answer."""
+    """Return all outdated entries by cause, including those that the office has already scheduled or dismissed.
+
+    The result is cached and shared by all users.
+    """
     found: Found = {}
     trail = {} if trail is None else trail
     for source in (one for one in sources if features.is_on(one.page())):
@@ -35,12 +38,15 @@ def _read(source: type[CopiedFactSource], today: date, trail: Trail) -> Found:
 
 
 def waiting(today: date, trail: Trail | None = None) -> Found:
-    """Without those that the office has chosen for an update that is still to be written, or has decided to leave."""
+    """Return the outdated entries, by cause, that the office has neither scheduled for an update nor dismissed."""
     return _without(outdated(today, trail=trail), scheduled=True)
 
 
 def taken_care_of(today: date, sources: Iterable[type[CopiedFactSource]]) -> set[int]:
-    """The entries that wait for one of `sources` in a task or for its day, and so need no task of their own."""
+    """Return the IDs of the entries that `sources` find outdated by today and that the office has not dismissed.
+
+    They are covered by the entry update's task or by a scheduled update, so they need no task of their own.
+    """
     found = _without(outdated(today, sources), scheduled=False)
     current = [entries for cause, entries in found.items() if (cause.since or today) <= today]
     return {entry.identity for entries in current for entry in entries}
@@ -60,11 +66,11 @@ def _without(found: Found, *, scheduled: bool) -> Found:
 
 
 def of_cause(found: Found, key: str) -> tuple[Cause | None, list[OutdatedEntry]]:
-    """The cause with this key and its entries; None and none where it has gone."""
+    """Return the cause with this key and its entries, or `(None, [])` if `found` has no such cause."""
     return next(((cause, entries) for cause, entries in found.items() if cause.key == key), (None, []))
 
 
 def counted(entries: Iterable[OutdatedEntry]) -> str:
-    """「業務3件、個人情報ファイル20件」."""
+    """Return the number of entries in each register as text, such as 「業務3件、個人情報ファイル20件」."""
     nouns = [entry.source.register.noun for entry in entries]
     return "、".join(f"{noun}{nouns.count(noun):,}件" for noun in dict.fromkeys(nouns))

@@ -1,6 +1,7 @@
-"""変更の一括反映: entered, completed on its day, undone.
+"""Records, carries out and undoes entry updates (変更の一括反映).
 
-Until its day an update writes no version, so it freezes no entry, and takes each as it is by then.
+An update writes no version before its effective date. It therefore blocks no other edit, and is applied to each entry
+as that entry is by then.
 """
 
 from collections.abc import Collection, Sequence
@@ -38,9 +39,12 @@ _TITLE_LENGTH = 200
 def update_entries(
     *, cause: str, chosen: Collection[str], on: date, reason: str, actor: Actor, kept: Collection[str] = ()
 ) -> EntryUpdate:
-    """変更の一括反映: from `on` the `chosen` entries say the new values, also in public. The `kept` ones stay for good.
+    """Record an entry update (変更の一括反映) that gives the `chosen` entries their new values from `on`.
 
-    `cause` and the entries are given by their keys. Raises NotPermitted, ReasonRequired, and as `check`.
+    It is applied at once if `on` has come, to the published text too. The `kept` entries are dismissed for good and
+    stay unchanged. `cause` and the entries are given by their keys.
+
+    Raises NotPermitted, ReasonRequired, StalePage, ValidationError, or DomainError if an entry cannot be written.
     """
     update = record_update(cause=cause, chosen=chosen, on=on, reason=reason, actor=actor, kept=kept)
     if on <= timezone.localdate():
@@ -55,7 +59,10 @@ def update_entries(
 def record_update(
     *, cause: str, chosen: Collection[str], on: date, reason: str, actor: Actor, kept: Collection[str] = ()
 ) -> EntryUpdate:
-    """Store the office's choice in the caller's transaction, and write no entry. Raises as `update_entries`."""
+    """Store the office's choice as an `EntryUpdate`, in the caller's transaction, without writing any entry.
+
+    Raises NotPermitted, ReasonRequired, StalePage or ValidationError.
+    """
     rules.require_action(actor, UPDATE)
     keys = {*chosen, *kept}
     logs.lock((entry.source, entry.identity) for entry in check(cause, keys, on)[1])
@@ -67,7 +74,11 @@ def record_update(
 
 
 def check(cause: str, keys: Collection[str], on: date) -> tuple[Cause, list[OutdatedEntry]]:
-    """The cause and the entries with these keys. Raises StalePage where one waits no more, ValidationError."""
+    """Validate the selection for an entry update, and return the cause and the entries with these keys.
+
+    Raises StalePage if the cause or an entry is no longer pending, and ValidationError if nothing is selected or `on`
+    is before the change.
+    """
     found, entries = queries.of_cause(queries.waiting(timezone.localdate()), cause)
     if found is None or not {one.key for one in entries}.issuperset(keys):
         raise StalePage
@@ -79,7 +90,10 @@ def check(cause: str, keys: Collection[str], on: date) -> tuple[Cause, list[Outd
 
 
 def carry_out(update: EntryUpdate, actor: Actor, standing: Progress) -> None:
-    """Do what is left of a due update, or of its undo."""
+    """Write the remaining entries of a due update, or restore them if the update is undone.
+
+    Progress and failures are reported to `standing`.
+    """
     if update.is_undone:
         reason = update.history.latest("history_id").history_change_reason
         steps.reverse_entries(update, WriteContext(actor, UNDO, reason), standing)
@@ -89,9 +103,10 @@ def carry_out(update: EntryUpdate, actor: Actor, standing: Progress) -> None:
 
 @transaction.atomic
 def undo_entry_update(update: EntryUpdate, *, reason: str, actor: Actor) -> EntryUpdate:
-    """一括反映の取消し: its versions never were, and what it published gets a further 修正 today.
+    """Undo an entry update (一括反映の取消し): withdraw the versions that it created, and restore the old values.
 
-    An entry that has changed since stays as it is. Raises NotPermitted, ReasonRequired, BuiltUpon.
+    What it published gets a further amendment (修正) dated today. An entry that has changed since stays as it is.
+    Raises NotPermitted, ReasonRequired or UndoBlocked.
     """
     update = record_undo(update, reason=reason, actor=actor)
     standing = Progress(progress.report)
@@ -103,7 +118,10 @@ def undo_entry_update(update: EntryUpdate, *, reason: str, actor: Actor) -> Entr
 
 @transaction.atomic
 def record_undo(update: EntryUpdate, *, reason: str, actor: Actor) -> EntryUpdate:
-    """Store the undo, also of a half-finished update, and put no entry back yet. Raises as `undo_entry_update`."""
+    """Mark the update as undone, even a half-finished one, without restoring any entry yet.
+
+    Raises NotPermitted, ReasonRequired or UndoBlocked.
+    """
     rules.require_action(actor, UNDO)
     update = EntryUpdate.objects.select_for_update().get(pk=update.pk)
     logs.lock((logs.source_of(entry), entry["identity"]) for entry in update.entries)
@@ -113,7 +131,11 @@ def record_undo(update: EntryUpdate, *, reason: str, actor: Actor) -> EntryUpdat
 
 
 def undoable(update: EntryUpdate) -> tuple[list[Logged], list[Logged]]:
-    """The entries that an undo puts back, and those that have changed since. Raises BuiltUpon where it does nothing."""
+    """Return the logged entries that an undo would restore, and those that it would skip because they have changed
+    since.
+
+    Raises UndoBlocked if the update is already undone, or if an undo would do nothing.
+    """
     if update.is_undone:
         raise UndoBlocked("この一括反映は、既に取り消されています。")
     written = [one for one in update.entries if one["writes"]]
@@ -128,7 +150,10 @@ def undoable(update: EntryUpdate) -> tuple[list[Logged], list[Logged]]:
 
 
 def tell_office(cause: Cause, entries: Sequence[OutdatedEntry]) -> None:
-    """Once, of a change that somebody else has saved. The task itself announces nothing, so neither does an upgrade."""
+    """Notify each member of the office, once, that a change saved by somebody else has outdated these entries.
+
+    The task sends no notice of its own, so that an upgrade sends none either.
+    """
     text = f"{cause.title}を、{queries.counted(entries)}に反映してください。"
     for user in holders([Role.OFFICE], timezone.localdate()):
         if not Notice.objects.filter(user=user, url=cause.url, text=text).exists():
@@ -137,7 +162,10 @@ def tell_office(cause: Cause, entries: Sequence[OutdatedEntry]) -> None:
 
 @transaction.atomic
 def start_job(title: str, *, actor: User, **arguments: object) -> Job:
-    """Either service as a job, with its arguments as JSON. A second click finds the job of the first."""
+    """Queue a job for an entry update or an undo, with `arguments` stored as JSON.
+
+    If the actor already has an unfinished job with these arguments, as after a double click, return that job.
+    """
     under_way = Job.objects.filter(kind=JOB, owner=actor, state__in=UNFINISHED)
     same = next((job for job in under_way if arguments.items() <= job.arguments.items()), None)
     return same or jobs.start(JOB, title=title[:_TITLE_LENGTH], owner=actor, arguments=arguments)
@@ -146,7 +174,11 @@ def start_job(title: str, *, actor: User, **arguments: object) -> Job:
 def work(
     job: Job, standing: Progress, reason: str, undone: int | None = None, update: int | None = None, **arguments: Any
 ) -> None:
-    """Do the job. It has the number of an update or of an `undone` one, or else the arguments of `update_entries`."""
+    """Run the background job of an entry update or of its undo.
+
+    `undone` is the ID of an update to undo, and `update` that of a recorded update to carry out. With neither,
+    `arguments` are those of `update_entries`.
+    """
     if undone is not None:
         row = EntryUpdate.objects.get(pk=undone)
         if not row.is_undone:
@@ -155,10 +187,10 @@ def work(
         row = EntryUpdate.objects.get(pk=update)
     else:
         on = date.fromisoformat(arguments.pop("on"))
-        queries.outdated(timezone.localdate())  # fills the memo before the lock is taken
+        queries.outdated(timezone.localdate())  # fills the cache before the lock is taken
         with transaction.atomic():
             row = record_update(on=on, reason=reason, actor=job.owner, **arguments)
-            # Not on `job`, which is saved again after a failure: the number must roll back with its row.
+            # Not set on `job`, which is saved again after a failure: the ID must roll back with the update's row.
             Job.objects.filter(pk=job.pk).update(arguments=job.arguments | {"update": row.pk})
         job.refresh_from_db(fields=["arguments"])
     is_scheduled = undone is None and not arguments

@@ -1,4 +1,4 @@
-"""The declaration of the fields that copy a fact, and the comparison that all of them share."""
+"""The base class that declares which register fields copy a fact from elsewhere, and finds the outdated copies."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
@@ -23,27 +23,30 @@ SOURCES: list[type[CopiedFactSource]] = []
 
 @dataclass(frozen=True)
 class Cause:
-    """One change of a source. `since` is the first day of the new value, where that has one."""
+    """A change to a source fact, such as a reorganization, that makes entries outdated.
+
+    `since` is the first day of the new value, or None if the change has no date.
+    """
 
     code: str
     since: date | None
     title: str = field(compare=False)
-    subject: int | None = None  # the source's row, where each is a cause of its own
-    reason: str = field(default="", compare=False)  # offered as that of the update
+    subject: int | None = None  # the source row's primary key, where each row is a cause of its own
+    reason: str = field(default="", compare=False)  # suggested as the update's reason
 
     @property
     def key(self) -> str:
-        """What a URL and an `EntryUpdate` call it."""
+        """The string that identifies this cause in URLs and in `EntryUpdate.cause`."""
         return "-".join(str(part) for part in (self.code, self.subject, self.since) if part)
 
     @property
     def url(self) -> str:
-        """Of its step."""
+        """The URL of the page that applies this change to the outdated entries."""
         return reverse("update_entries", query={"cause": self.key})
 
 
 class ValueChange(NamedTuple):
-    """Old and new, for people."""
+    """A field's label with its old and new text, for display."""
 
     label: str
     old: str
@@ -51,7 +54,7 @@ class ValueChange(NamedTuple):
 
 
 class Outdated(NamedTuple):
-    """What one cause changes in a version: `values` by column."""
+    """The change that one cause requires in one version. `values` maps column names to the new values."""
 
     cause: Cause
     values: Mapping[str, object]
@@ -60,7 +63,7 @@ class Outdated(NamedTuple):
 
 @dataclass
 class OutdatedEntry:
-    """A 業務, a file or a record that one cause has outdated, with the new values of each of its versions."""
+    """An activity, file or record that one cause has outdated, with the new values for each of its versions."""
 
     source: type[CopiedFactSource]
     identity: int
@@ -72,24 +75,30 @@ class OutdatedEntry:
 
     @property
     def key(self) -> str:
-        """It names the new values too, so that a choice does not hold for others."""
+        """The string that identifies the outdated entry in a selection.
+
+        It includes a hash of the new values, so that a selection lapses when they change.
+        """
         new = "\n".join(sorted({line.new for line in self.lines}))
         return f"{self.source.register.identity}-{self.identity}-{sha256(new.encode()).hexdigest()[:8]}"
 
     @property
     def old(self) -> list[str]:
-        """What it says now, each text once."""
+        """The entry's outdated texts, without duplicates."""
         return list(dict.fromkeys(line.old for line in self.lines))
 
     @property
     def url(self) -> str:
-        """Of its page."""
+        """The URL of the entry's page."""
         return self.source.url(self.identity)
 
 
 @dataclass
 class UpdateLog(UndoLog):
-    """The writes to one entry. The system may make them long after the office has ordered them."""
+    """The undo log of an update's writes to one entry, with who ordered the update and when.
+
+    The system may make the writes long after the office has ordered them.
+    """
 
     _: KW_ONLY
     ordered_on: date
@@ -97,23 +106,24 @@ class UpdateLog(UndoLog):
 
 
 class CopiedFactSource:
-    """A fact, and the `fields` of one register that copy it. An instance has read all that the fact was and will be.
+    """Base class for a fact, such as a department's name, that the `fields` of one register copy as text.
 
-    A field is outdated when it holds an earlier value. Any other text is a person's, and `outdated` passes it over.
+    An instance loads all past and future values of the fact. A field is outdated when it contains an earlier value. Any
+    other text was written by a person, and `outdated` ignores it.
     """
 
     register: ClassVar[Timeline]
     fields: ClassVar[Sequence[str]]
     reads: ClassVar[Sequence[str]] = ()  # other columns that `outdated` needs
-    # A page that writes one of these says how many entries differ.
+    # A page that saves one of these models reports how many entries have become outdated.
     saved_in: ClassVar[Sequence[type[TrackedModel]]] = ()
-    days: Iterable[date] = ()  # on which the fact changes
-    has_changed = True  # False: it has had one value only, so no version is read
-    owner_column = "department"  # an undo is refused once it has changed
+    days: Iterable[date] = ()  # the dates on which the fact changes
+    has_changed = True  # False if the fact has only ever had one value, so that no version is read
+    owner_column = "department"  # an undo skips an entry in which this column has changed
 
     @classmethod
     def page(cls) -> str:
-        """Return a route that is off together with the register."""
+        """Return the URL name of an entry's page. The register is switched off whenever that route is."""
         return cast(Register, cls.register).page
 
     @classmethod
@@ -121,32 +131,41 @@ class CopiedFactSource:
         return reverse(cls.page(), args=[identity])
 
     def outdated(self, held: Row, day: date) -> Iterable[Outdated]:
-        """Of a version that has the columns `held`, by what holds on `day`. No query."""
+        """Return the changes that a version with the column values `held` needs to match the fact on `day`.
+
+        Must not query the database.
+        """
         raise NotImplementedError
 
     @staticmethod
     def update(pk: int, values: Mapping[str, object], log: UpdateLog) -> None:
-        """Give the version `pk` these values from the log's day."""
+        """Write `values` to the version `pk`, effective from `log.on`, and record the writes in `log`."""
         raise NotImplementedError
 
     @staticmethod
     def publishing(identity: int, write: WriteContext) -> AbstractContextManager[None]:
-        """Around the writes to one entry: what is published of it follows."""
+        """Return a context manager for one entry's writes. Override it to update the published copy."""
         return nullcontext()
 
     def rows(self, today: date) -> QuerySet:
-        """The versions that are in force, still to come or under way. A request for 廃止 has no words of its own."""
+        """Return the versions that are in force, start later or are still being filed.
+
+        Requests for abolition (廃止) are left out, because they have no text of their own.
+        """
         lasting = self.register.model.objects.filter(Q(valid_to=None) | Q(valid_to__gt=today), ends_on=None)
         rows: QuerySet = lasting.exclude(status=ActivityStatus.WITHDRAWN)
         return rows
 
     def text(self, cause: Cause, held: Row, name: str, new: str) -> Outdated:
-        """The field `name` gets the text `new`."""
+        """Return an `Outdated` that replaces the text of the field `name` with `new`."""
         label = str(self.register.model._meta.get_field(name).verbose_name)
         return Outdated(cause, {name: new}, ValueChange(label, getattr(held, name), new))
 
     def entries(self, today: date, identity: int | None = None) -> dict[Cause, list[OutdatedEntry]]:
-        """Those that are outdated today or will be. Most versions say the same, so one narrow query finds none."""
+        """Return the entries that are outdated today or will be, by cause. `identity` limits the search to one entry.
+
+        Most versions share the same values, so one narrow query is usually enough to find that none is outdated.
+        """
         if not self.has_changed:
             return {}
         columns, days = [*self.fields, *self.reads], sorted({today, *(day for day in self.days if day > today)})
@@ -182,7 +201,7 @@ class CopiedFactSource:
         return found
 
     def _found(self, held: Row, days: Iterable[date]) -> Iterator[Outdated]:
-        """Each cause as it is on the first of `days` on which it applies."""
+        """Yield the changes that the version `held` needs, each cause as of the first of `days` on which it applies."""
         seen: set[Cause] = set()
         for day in days:
             found = [one for one in self.outdated(held, day) if one.cause not in seen]
@@ -201,11 +220,11 @@ class CopiedFactSource:
 
 
 def register[Declared: "type[CopiedFactSource]"](source: Declared) -> Declared:
-    """A class decorator, for a module that its app imports in `ready`."""
+    """Add the decorated class to `SOURCES`. Its app must import the class's module in `ready`."""
     SOURCES.append(source)
     return source
 
 
 def copied_fields(model: type[Model]) -> list[str]:
-    """Those of all sources."""
+    """Return the names of the model's fields that any registered source keeps up to date."""
     return sorted({name for source in SOURCES if source.register.model is model for name in source.fields})

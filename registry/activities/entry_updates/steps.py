@@ -1,7 +1,7 @@
-"""Writes or undoes a recorded update, one entry in each transaction.
+"""Writes or undoes a recorded entry update, one entry in each transaction.
 
-An entry is committed with its `EntryUpdateStep`, so stopped work goes on where it was. Each transaction locks the
-update and reads its state, so an undo stops a running update, and two processes write no entry twice.
+An entry is committed with its `EntryUpdateStep`, so interrupted work resumes where it stopped. Each transaction locks
+the update and reads its state, so an undo stops a running update, and two processes never write an entry twice.
 """
 
 from collections import defaultdict
@@ -29,7 +29,10 @@ CHANGED_SINCE = "反映の後に変更されているため、元に戻してい
 
 
 def write_entries(update: EntryUpdate, write: WriteContext, progress: Progress) -> None:
-    """Write the chosen entries that are still outdated. One that is refused is left out, and named in `progress`."""
+    """Write the update's chosen entries that are still outdated, and notify their departments.
+
+    An entry that cannot be written is skipped and reported to `progress`.
+    """
     if update.completed_on is None:
         _write_remaining(update, write, progress)
         _record_end(update, write)
@@ -61,7 +64,10 @@ def _write_remaining(update: EntryUpdate, write: WriteContext, progress: Progres
 
 
 def _write_entry(update: EntryUpdate, source: CopiedFactSource, planned: OutdatedEntry, write: WriteContext) -> None:
-    """Somebody may have saved the entry since it was planned, so it is read again under its lock."""
+    """Write the new values to one entry, and store its undo log as a step of the update.
+
+    The entry is read again under its lock, because somebody may have saved it since it was planned.
+    """
     register = source.register.identity
     logs.lock([(planned.source, planned.identity)])
     _, found = queries.of_cause(source.entries(timezone.localdate(), planned.identity), update.cause)
@@ -101,7 +107,7 @@ def _record_end(update: EntryUpdate, write: WriteContext) -> None:
 
 
 def plan_undo(update: EntryUpdate, returning: list[logs.Logged], write: WriteContext) -> None:
-    """Mark the locked update as undone, with a step for each entry that `reverse_entries` is to put back."""
+    """Mark the locked update as undone, and create a step for each entry that `reverse_entries` is to restore."""
     if update.entries:
         update.undo_log = {"entries": update.entries}
     validate_and_save(update, write, is_undone=True)
@@ -113,7 +119,10 @@ def plan_undo(update: EntryUpdate, returning: list[logs.Logged], write: WriteCon
 
 
 def reverse_entries(update: EntryUpdate, write: WriteContext, progress: Progress) -> None:
-    """Put back the entries that wait for it. One that has changed meanwhile stays, and is named in `progress`."""
+    """Restore the remaining entries of an undone update, and notify their departments.
+
+    An entry that has changed meanwhile is skipped and reported to `progress`.
+    """
     planned = list(update.steps.all())
     waiting = [step for step in planned if not step.is_done]
     progress.step(len(planned) - len(waiting), len(planned))
@@ -159,5 +168,5 @@ def _notify(update: EntryUpdate, words: str, write: WriteContext) -> None:
 
 
 def _lock_if(update: EntryUpdate, **state: object) -> bool:
-    """Lock the update if it is still in this state, and say whether it is."""
+    """Lock the update's row if it still matches the field values `state`, and return whether it does."""
     return bool(EntryUpdate.objects.select_for_update().filter(pk=update.pk, **state).values_list("pk"))

@@ -1,4 +1,7 @@
-"""One task for each change of a source. In a module of its own, so that no other task is read again with it."""
+"""The home page's task for each change that has outdated register entries.
+
+It has a module of its own, so that reloading it reloads no other task.
+"""
 
 from datetime import date, timedelta
 
@@ -15,14 +18,17 @@ Item = tuple[Cause, list[OutdatedEntry]]
 
 
 class OutdatedCopies(TaskSource):
-    """The page that saves the source tells the office (`middleware`), so the task does not announce itself."""
+    """Lists one task for each change that has yet to be applied to the entries that it outdated.
+
+    The task sends no notice on arrival, because the page that saves the change does (`announcements`).
+    """
 
     code, title, order = "outdated_copies", "変更の一括反映", 89
     priority = Priority.PROMPT
     verb, button, assumed_days = "変更を台帳に反映する", "反映", 7
     actions, counted_in, list_url = ("update_entries",), "misfit_list", reverse_lazy("entry_update_list")
     is_computed, announces_arrival = True, False
-    queryset, has_rows = EntryUpdate.objects.none(), False  # the sources have the rows
+    queryset, has_rows = EntryUpdate.objects.none(), False  # the rows come from the copied-fact sources
     kept_with = __name__
 
     def read(self, rows: QuerySet) -> list[Item]:
@@ -36,12 +42,12 @@ class OutdatedCopies(TaskSource):
         return Task(cause.title, cause.url, detail, ("submitted", "未反映"), since=since, target=target)
 
     def _target(self, first_day: date) -> date:
-        """The entries are wrong from the change's first day, so the days allowed end there."""
+        """Return the task's target date, which is no later than `first_day`, when the entries become wrong."""
         start = first_day - timedelta(days=self.assumed_days)
         return min(self.target_from(start, self.assumed_days), first_day)
 
 
 def _saved_on(entries: list[OutdatedEntry]) -> date | None:
-    """Return when a source without a day of its own was last saved."""
+    """Return the date on which the entries' source models were last saved, for a change that has no date of its own."""
     models = entries[0].source.saved_in
     return latest(*(model.history.aggregate(at=Max("history_date"))["at"] for model in models))

@@ -1,4 +1,4 @@
-"""The pages of 変更の一括反映: what waits and what was done, the step, and its undo."""
+"""The pages for listing, applying and undoing entry updates (変更の一括反映)."""
 
 from collections import Counter
 from datetime import timedelta
@@ -26,21 +26,24 @@ from registry.activities.models import EntryUpdate
 from registry.filing.procedure.forms import UndoForm
 from registry.filing.procedure.undo_effects import UndoBlocked, named
 
-AT_ONCE = 10  # more entries are written by a job
-MOST = 4000  # entries on one page, within DATA_UPLOAD_MAX_NUMBER_FIELDS; the rest stays a task
-RECENT = timedelta(days=31)  # an older change is proposed from today, so that past versions stay as they were
+AT_ONCE = 10  # above this many entries, a background job writes them
+MOST = 4000  # entries on one page, within DATA_UPLOAD_MAX_NUMBER_FIELDS; the rest remain a task
+RECENT = timedelta(days=31)  # for an older change the date defaults to today, so that past versions stay unchanged
 
 
 @require_safe
 def entry_update_list(request: SignedInRequest) -> HttpResponse:
-    """The causes that wait, and the updates, newest first."""
+    """List the changes that have yet to be applied, and the recorded entry updates, newest first."""
     waiting = [(cause, queries.counted(its)) for cause, its in queries.waiting(timezone.localdate()).items()]
     updates = EntryUpdate.objects.prefetch_related("steps").order_by("-pk")
     return render(request, "registry/entry_update_list.html", {"waiting": waiting, "updates": updates})
 
 
 class UpdateEntriesForm(StepForm):
-    """The template draws the boxes of `chosen` beside the entries."""
+    """The form that selects the entries to update.
+
+    The template renders the checkboxes of `chosen` beside the entries.
+    """
 
     on = date_field("効力発生日", help_text="先の日付の場合は、その日に自動で反映します。")
     reason = textarea_field("理由", rows=2)
@@ -54,7 +57,7 @@ class UpdateEntriesForm(StepForm):
 
 
 class StepView(ServiceFormView):
-    """Its result is the update, or the job that will write it."""
+    """Base view for applying or undoing an entry update. Its result is the update, or the job that will do the work."""
 
     list_page = ("変更の一括反映", "entry_update_list")
 
@@ -66,7 +69,10 @@ class StepView(ServiceFormView):
 
 
 class UpdateEntriesView(StepView):
-    """`?cause=` names the cause, else it is the first that waits. With `?ticked=0` no entry is ticked."""
+    """The page that applies one change to the entries that it has outdated.
+
+    `?cause=` selects the change, by default the first pending one. With `?ticked=0` no entry is preselected.
+    """
 
     template_name = "registry/update_entries.html"
     form_class, form_takes = UpdateEntriesForm, {"entries": "entries"}

@@ -1,4 +1,4 @@
-"""The tables of 業務登録, and of the steps that the three registers share."""
+"""The models of activity registration (業務登録), and of the procedures that the three registers share."""
 
 from registry.activities.models.activities import (
     ONE_NOTICE,

@@ -18,7 +18,7 @@ type Values = Mapping[str, Value]
 
 
 class Option(TypedDict):
-    """Versions store a choice's code, so its label can change."""
+    """One choice of a custom field. Versions store its code, so its label can change."""
 
     code: str
     label: str
@@ -36,7 +36,7 @@ class OptionsField(models.JSONField):
 
 
 class CustomField(TrackedModel):
-    """独自項目 is a field that the municipality has added to its activities or its files."""
+    """A custom field (独自項目) that the municipality has added to its activities or its files."""
 
     class Register(models.TextChoices):
         ACTIVITY = "activity", "業務登録"
@@ -74,7 +74,7 @@ class CustomField(TrackedModel):
 
     @property
     def name(self) -> str:
-        """Return its key in the JSON column, in forms, in a service's `values` and in open data."""
+        """Return the custom field's key in the JSON column, in forms, in a service's `values` and in open data."""
         return f"{KEY_PREFIX}{self.pk}"
 
     @property
@@ -99,7 +99,7 @@ class CustomField(TrackedModel):
         return "、".join(label for code, label in self.option_labels.items() if code in codes)
 
     def applies_to(self, values: Values) -> bool:
-        """A retired field stays wherever it has a value."""
+        """Return whether the custom field is in use, or is retired but still has a value in `values`."""
         return not self.is_retired or self.name in values
 
 
@@ -108,12 +108,12 @@ class DefinitionCache:
     fields: list[CustomField] | None = None
 
 
-# Only a request has one (RegistryMiddleware).
+# Set only during an HTTP request, by RegistryMiddleware.
 REQUEST_CACHE: ContextVar[DefinitionCache] = ContextVar("custom_fields")
 
 
 def defined_fields(register: str = "") -> list[CustomField]:
-    """Return the fields of one register or of both, the retired ones too. A request reads them once."""
+    """Return the custom fields of one register, or of both by default, including retired ones. Cached per request."""
     cache = REQUEST_CACHE.get(DefinitionCache())
     if cache.fields is None:
         cache.fields = list(CustomField.objects.all())
@@ -121,19 +121,19 @@ def defined_fields(register: str = "") -> list[CustomField]:
 
 
 def clear_cache(**signal: object) -> None:
-    """Let the rest of the request see a definition that it has written."""
+    """Clear the request's cache of custom fields, so that the rest of the request sees a definition just saved."""
     REQUEST_CACHE.get(DefinitionCache()).fields = None
 
 
 class CustomValuesField(models.JSONField):
-    """The history shows this column as the fields that it holds."""
+    """The JSON column for a version's custom field values. The audit trail shows each value under its own label."""
 
     def in_words(self, values: Values) -> str:
         return "\n".join(f"{label}：{text}" for label, _, text in self.changed_parts({}, values))
 
     @staticmethod
     def changed_parts(before: Values, after: Values) -> Iterator[tuple[str, str, str]]:
-        """Yield the label and both texts of each field that differs."""
+        """Yield (label, old text, new text) for each custom field whose value differs."""
         if before == after:
             return
         for field in defined_fields():

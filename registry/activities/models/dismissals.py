@@ -1,4 +1,4 @@
-"""対応不要: what 台帳の点検 found and needs no action."""
+"""The model for findings of the consistency check (台帳の点検) that were dismissed as needing no action (対応不要)."""
 
 from django.db import models
 
@@ -7,10 +7,13 @@ from nerima_core.history.models import TrackedModel
 
 
 class Dismissal(TrackedModel):
-    """対応不要: one misfit needs no action. It holds only while `fact` is that of the misfit (registry.misfits)."""
+    """A decision that one inconsistency needs no action (対応不要).
+
+    It applies only while `fact` matches the hash of the inconsistency's facts (`registry.activities.consistency`).
+    """
 
     rule = models.CharField("点検の種類", max_length=40)
-    # A number and no foreign key: the rule names the table, which may be of an app above this one.
+    # Not a foreign key: `rule` determines the table, which may belong to a higher app.
     case = models.PositiveBigIntegerField("対象の番号")
     fact = models.CharField("元になった事実のハッシュ値", max_length=64)
     subject = models.TextField("対象")

@@ -1,4 +1,4 @@
-"""変更の一括反映: one change of a fact, written onto the entries that copied it."""
+"""The models of an entry update (変更の一括反映), which applies a changed fact to the entries that copied it."""
 
 from datetime import date
 from typing import Any, Self
@@ -12,10 +12,8 @@ from nerima_core.history.models import TrackedModel, TrackedQuerySet
 
 
 class EntryUpdateQuerySet(TrackedQuerySet):
-    """Reads of 一括反映."""
-
     def due(self, day: date) -> Self:
-        """Those whose day has come and whose entries are still to be written, the earliest first."""
+        """Return the updates that are effective by `day` and neither completed nor undone, earliest first."""
         return self.filter(is_undone=False, completed_on=None, on__lte=day).order_by("on", "pk")
 
     def unfinished(self, day: date) -> Self:
@@ -24,7 +22,10 @@ class EntryUpdateQuerySet(TrackedQuerySet):
 
 
 class EntryUpdate(TrackedModel):
-    """変更の一括反映: one change of a source, written onto the entries that copied it (registry.copies)."""
+    """An entry update (変更の一括反映): one change of a fact, applied to the register entries that copied it.
+
+    See `registry.activities.entry_updates`.
+    """
 
     cause = models.CharField("変更の識別子", max_length=60)
     title = models.TextField("変更")
@@ -46,24 +47,24 @@ class EntryUpdate(TrackedModel):
         return f"{self.title}の反映"
 
     def get_absolute_url(self) -> str:
-        """The list is its page."""
+        """Return the URL of the list of updates, because an update has no page of its own."""
         return reverse("entry_update_list")
 
     @property
     def entries(self) -> list[dict[str, Any]]:
-        """What was written onto each."""
+        """The undo log of each entry that the update has written."""
         if self.completed_on is None and not self.is_undone:
             return [step.undo_log for step in self.steps.all()]
         return list(self.undo_log.get("entries", ()))
 
     @property
     def is_being_undone(self) -> bool:
-        """Say whether entries still wait to be put back."""
+        """Whether the update is undone and some of its entries have yet to be restored."""
         return self.is_undone and any(not step.is_done for step in self.steps.all())
 
     @property
     def outcome(self) -> str:
-        """Where it stands, in a sentence."""
+        """A message for the user that gives the update's progress or result."""
         if self.is_being_undone:
             states = [step.is_done for step in self.steps.all()]
             return f"取消しの処理中です（{len(states):,}件中{sum(states):,}件）。"
@@ -78,9 +79,10 @@ class EntryUpdate(TrackedModel):
 
 
 class EntryUpdateStep(models.Model):
-    """One entry of an update or an undo that is under way. It is deleted once its department has been notified.
+    """One entry's progress in a running update or undo. It is deleted once its department has been notified.
 
-    Not tracked: the update's own `undo_log` gets all of them at the end, and would grow the trail with each one.
+    It is not tracked: the update's own `undo_log` gets all entries at the end, because saving that log after each entry
+    would bloat the audit trail.
     """
 
     update = models.ForeignKey(EntryUpdate, models.PROTECT, related_name="steps", verbose_name="変更の一括反映")

@@ -4,7 +4,7 @@ from registry.filing.plan_changes.base_model import AbstractPlanChange
 
 
 class PlanChange(AbstractPlanChange):
-    """予定の変更: a request to move what is accepted for `day`, or to call its end off."""
+    """A request to reschedule what was accepted for `day`, or to cancel a planned end (予定の変更)."""
 
     class Meta:
         verbose_name = "予定の変更"

@@ -1,4 +1,4 @@
-"""業務の移管: one business goes to another 課."""
+"""The model for the transfer of an activity to another section (業務の移管)."""
 
 from datetime import date, datetime
 from typing import Self
@@ -11,18 +11,19 @@ from registry.activities.models.activities import Activity, ActivityVersion
 
 
 class ActivityTransferQuerySet(TrackedQuerySet):
-    """Reads of 移管."""
-
     def standing(self) -> Self:
-        """Those that were not undone."""
+        """Exclude the transfers that were undone."""
         return self.filter(is_undone=False)
 
     def completed(self) -> Self:
-        """Those that stand, and whose rows have moved."""
+        """Return the transfers that were carried out and not undone."""
         return self.standing().exclude(completed_on=None)
 
     def due(self, day: date) -> Self:
-        """Those whose day has come and whose rows are still to move; not of a business abolished by then."""
+        """Return the transfers that are dated `day` or earlier and neither completed nor undone.
+
+        A transfer is left out if its activity was abolished by the transfer's date.
+        """
         gone = ActivityVersion.objects.filter(
             activity=models.OuterRef("activity"), abolished_on__lte=models.OuterRef("on")
         )
@@ -30,7 +31,7 @@ class ActivityTransferQuerySet(TrackedQuerySet):
 
 
 class ActivityTransfer(TrackedModel):
-    """移管: one business goes to another 課 on a day (registry.transfers)."""
+    """The transfer (移管) of an activity to another section on a given date. See `registry.activities.transfers`."""
 
     activity = models.ForeignKey(Activity, models.PROTECT, related_name="transfers", verbose_name="業務")
     source = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="移管元の課")
@@ -38,7 +39,7 @@ class ActivityTransfer(TrackedModel):
     on = models.DateField("移管日")
     reason = models.TextField("移管の理由", blank=True)
     former_responsible = models.CharField("移管前の個人情報保護管理責任者", max_length=100, blank=True)
-    # The day on which what hangs on the business was moved, and what an undo needs to know of that.
+    # The date on which the activity's dependent rows were moved, and the log that an undo needs to move them back.
     completed_on = models.DateField("実施日", null=True, blank=True)
     undo_log = models.JSONField("取消しのための控え", default=dict, blank=True, editable=False)
     is_undone = models.BooleanField("取消し", default=False)
@@ -55,6 +56,6 @@ class ActivityTransfer(TrackedModel):
 
     @property
     def entered_at(self) -> datetime:
-        """When it was saved first, which is before all that it has moved."""
+        """The time when the transfer was first saved, which precedes every write that it caused."""
         moment: datetime = self.history.earliest("history_id").history_date
         return moment

@@ -1,4 +1,4 @@
-"""The two fields of a notice, for its own page and for each line of an activity's 帳票."""
+"""The form fields of a purpose notice, used on its own page and in each row of an activity's collecting forms."""
 
 from django import forms
 
@@ -7,7 +7,7 @@ from registry.activities.models import ONE_NOTICE, NoticeException
 
 
 class NoticeFields(StepForm):
-    """The wording or an exception, never both."""
+    """A form that takes either the text of a purpose notice or the exception that waives it, never both."""
 
     purpose_notice = textarea_field(
         "利用目的の明示の文言", rows=2, required=False, help_text="帳票に記載している文言（法第62条）。"
@@ -17,7 +17,7 @@ class NoticeFields(StepForm):
     )
 
     def clean_notice_exception(self) -> str:
-        """ValidationError beside a wording."""
+        """Raise ValidationError if both an exception and a notice text are given."""
         exception: str = self.cleaned_data["notice_exception"]
         if exception and self.cleaned_data.get("purpose_notice"):
             raise forms.ValidationError(ONE_NOTICE)
@@ -25,4 +25,4 @@ class NoticeFields(StepForm):
 
 
 class NoticeForm(NoticeFields, OptimisticLockForm):
-    """利用目的の明示の入力."""
+    """The form that edits a collecting form's purpose notice (利用目的の明示), with optimistic locking."""

@@ -1,4 +1,7 @@
-"""The notice of a registered 帳票. No sheet prints it, so it is entered without a 変更 of the activity."""
+"""Edits the purpose notice of a registered collecting form (帳票).
+
+No sheet prints the notice, so it is entered without filing a change (変更) of the activity.
+"""
 
 from django.db import transaction
 from django.db.models import Q
@@ -19,7 +22,11 @@ ACTION = "edit_purpose_notice"
 def edit_purpose_notice(
     form: CollectingForm, *, purpose_notice: str, notice_exception: str, lock: int, actor: Actor
 ) -> CollectingForm:
-    """Also onto its copies in coming versions that still say the same. Raises StaleEdit, ValidationError."""
+    """Save the collecting form's purpose notice or its exception.
+
+    Copies of the form in later or undecided versions are updated too, if their name and notice still match. Raises
+    StaleEdit or ValidationError.
+    """
     rows = CollectingForm.objects.select_for_update(of=("self",))
     form = rows.select_related("version").get(pk=form.pk)
     rules.require(actor, ACTION, form)

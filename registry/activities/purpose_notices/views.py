@@ -1,4 +1,4 @@
-"""The list of 帳票 in use, and the page for the notice of one."""
+"""The list of collecting forms (帳票) in use, and the page that edits a form's purpose notice."""
 
 from typing import Any
 
@@ -21,7 +21,7 @@ _ENTERED = {False: "未登録", True: "登録済"}
 
 
 class CollectingFormListView(ListView):
-    """Of the activities in force."""
+    """Lists the collecting forms of the activities in force, those without a purpose notice first."""
 
     template_name = "registry/collecting_form_list.html"
     title = "帳票"
@@ -73,7 +73,7 @@ class EditPurposeNoticeView(ServiceFormView):
 
     @property
     def subject(self) -> None:
-        """A 帳票 has no page of its own."""
+        """Always None, because a collecting form (帳票) has no page of its own to link to."""
 
     def get_next_url(self, result: Any) -> str:
         own = "" if rules.may_in_state(self.user, services.ACTION, "registered") else "?own=1"

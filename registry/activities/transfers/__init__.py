@@ -1,1 +1,1 @@
-"""業務の移管: one business goes to another 課 on a day, with what hangs on it (decision 0004)."""
+"""The transfer of an activity, with its dependent rows, to another section on a date (業務の移管; decision 0004)."""

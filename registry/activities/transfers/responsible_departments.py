@@ -1,4 +1,4 @@
-"""Which 課 answers for what was filed under an activity: computed from its transfers and the organization."""
+"""Works out which section is responsible for what was filed under an activity, after transfers and splits."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -13,10 +13,10 @@ from registry.filing.states import ActivityStatus
 
 
 def heirs(transfers: Sequence[ActivityTransfer]) -> dict[int, int]:
-    """For each department that has given the activity away, the one that has it now; by primary keys.
+    """Return a dict from the ID of each department that has transferred the activity to that of its current owner.
 
-    `transfers` are its completed ones, oldest first. A department that never had the activity is not among the keys,
-    so it keeps what it has filed.
+    `transfers` are the activity's completed transfers, oldest first. A department that never had the activity is not
+    among the keys, so it keeps what it has filed.
     """
     if not transfers:
         return {}
@@ -26,24 +26,31 @@ def heirs(transfers: Sequence[ActivityTransfer]) -> dict[int, int]:
 
 
 def heirs_of(activity: int) -> dict[int, int]:
-    """`heirs` as the stored transfers and splits have it; two queries where nothing ever moved."""
+    """Return a dict from the ID of each former department of the activity to that of its current one.
+
+    Both the stored transfers and department splits count. Takes two queries if nothing ever moved.
+    """
     moved, split = heirs(list(ActivityTransfer.objects.completed().filter(activity=activity))), split_heirs(activity)
     return {giver: split.get(heir, heir) for giver, heir in moved.items()} | split
 
 
 def split_heirs(activity: int) -> dict[int, int]:
-    """For each split department and its predecessors, the half that has the activity today, or had it last."""
+    """Return a dict from each split department that had the activity, and its predecessors, to the successor that got
+    it.
+
+    That is the successor that has the activity today, or had it last. Keys and values are department IDs.
+    """
     return split_heirs_of_each([activity])[activity]
 
 
 def split_heirs_of_each(activities: Collection[int]) -> dict[int, dict[int, int]]:
-    """`split_heirs` by activity; two queries for all of them."""
+    """Return, for each activity, a dict from its split former departments to the successor that got it; two queries."""
     split, ties = split_by(today := timezone.localdate())
     found: dict[int, dict[int, int]] = {activity: {} for activity in activities}
     if not split:
         return found
     begun = ActivityVersion.objects.filter(activity__in=found, status=ActivityStatus.REGISTERED, valid_from__lte=today)
-    halves = dict(begun.order_by("valid_from").values_list("activity", "department"))  # the latest stays
+    halves = dict(begun.order_by("valid_from").values_list("activity", "department"))  # the latest version wins
     back = [(after, before) for before, after in ties]
     for activity, half in halves.items():
         found[activity] = dict.fromkeys(reached((reached([half], back) - {half}) & split, back) - {half}, half)
@@ -51,10 +58,10 @@ def split_heirs_of_each(activities: Collection[int]) -> dict[int, dict[int, int]
 
 
 def line_of(department: Department, day: date) -> set[int]:
-    """The department under all the names that it has had by `day`."""
+    """Return the IDs of the department, its successors on `day`, and all their predecessors up to `day`."""
     return with_predecessors([department.pk, *(one.pk for one in successors_on(department, day))], day=day)
 
 
 def with_successors(department: Department) -> set[int]:
-    """The department, and those that do its work today."""
+    """Return the IDs of the department and of the successors that do its work today."""
     return {department.pk, *(one.pk for one in successors_on(department, timezone.localdate()))}

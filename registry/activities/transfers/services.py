@@ -1,7 +1,7 @@
-"""業務の移管: entered, completed on its day, undone.
+"""Records, completes and undoes the transfer of an activity to another section (業務の移管).
 
-The business's versions are split at once, as by a reorganisation. What hangs on it stays with the old department until
-the day, and then goes as its `reassignment.Share` says.
+The activity's versions are split at once, as in a reorganization. Its dependent rows stay with the old department until
+the transfer's date, and then move as their `reassignment.Share` specifies.
 """
 
 from collections.abc import Iterable, Iterator
@@ -42,12 +42,12 @@ from registry.filing.states import UNDECIDED
 
 
 class NotTransferable(DomainError):
-    """移管不可: the message says why."""
+    """Raised when a transfer cannot be recorded or completed. The message says why."""
 
 
 @dataclass(frozen=True)
 class Dependents:
-    """The rows of one kind that go with a business, and those that other businesses keep in its department."""
+    """An activity's dependent rows of one kind: those that move with it, and those that stay for other activities."""
 
     share: Share
     going: list[Any]
@@ -55,9 +55,12 @@ class Dependents:
 
 
 def dependents(activity: int, source: Department, on: date, *, target: int | None = None) -> Iterator[Dependents]:
-    """What hangs on the business in `source`, under its former and later names too; each kind is read in its turn."""
+    """Yield the activity's dependent rows in `source`, its predecessors and its successors, one kind at a time.
+
+    Each kind is queried only when its turn comes. The department `target` is left out.
+    """
     departments = line_of(source, timezone.localdate()) - {target}
-    # What a split left to both halves is kept by the other half's activities too.
+    # A row that a split left to both successors also stays for the other successor's activities.
     keepers = reached(departments, Succession.objects.values_list("before_id", "after_id")) - {target}
     for share, way in _ways():
         rows = list(way.rows(activity, departments, on))
@@ -70,9 +73,9 @@ def dependents(activity: int, source: Department, on: date, *, target: int | Non
 def transfer_activity(
     version: ActivityVersion, *, department: Department, on: date, reason: str, actor: Actor
 ) -> ActivityTransfer:
-    """業務の移管: from `on`, past or future, the business is `department`'s. Both departments are told.
+    """Transfer the activity to `department` from `on`, past or future (業務の移管), and notify both departments.
 
-    The same again (a double click) gives the first back. Raises NotTransferable, ValidationError.
+    A repeated call, as after a double click, returns the first transfer. Raises NotTransferable or ValidationError.
     """
     write = WriteContext(actor, "transfer_activity", reason)
     version = ACTIVITIES.locked(version, write)
@@ -102,7 +105,7 @@ def transfer_activity(
 
 @write_lock.named_transaction("業務の移管")
 def complete_activity_transfer(transfer: ActivityTransfer, *, actor: Actor) -> ActivityTransfer:
-    """移管の実施: move what hangs on the business, once its day has come. Raises NotTransferable."""
+    """Move the activity's dependent rows to the new department. Raises NotTransferable unless the transfer is due."""
     write = WriteContext(actor, "complete_activity_transfer", transfer.reason)
     transfer = _locked(transfer, write)
     if not ActivityTransfer.objects.due(timezone.localdate()).filter(pk=transfer.pk).exists():
@@ -111,7 +114,10 @@ def complete_activity_transfer(transfer: ActivityTransfer, *, actor: Actor) -> A
 
 
 def complete_due_transfers(day: date) -> None:
-    """For the housekeeping and for requests. One that is refused holds no other back, and the office is told."""
+    """Complete every transfer that is due by `day`. Called by the periodic job and before staff requests.
+
+    A transfer that is rejected is reported to the office and does not block the others.
+    """
     for transfer in write_lock.in_turns(ActivityTransfer.objects.due(day)):
         # NotTransferable: another process has just completed it.
         with refusal_reported(transfer.activity), suppress(NotTransferable):
@@ -120,7 +126,9 @@ def complete_due_transfers(day: date) -> None:
 
 @contextmanager
 def refusal_reported(activity: Activity) -> Iterator[None]:
-    """A refusal ends the block, and the office is notified of it."""
+    """Catch a DomainError or ValidationError in the block, and notify the office that the activity's
+    transfer failed.
+    """
     try:
         yield
     except (DomainError, ValidationError) as refusal:
@@ -131,13 +139,16 @@ def refusal_reported(activity: Activity) -> Iterator[None]:
 
 
 def complete_passed_transfers(activity: int, write: WriteContext, **kwargs: object) -> None:
-    """Receives `activity_revived`: a transfer whose day passed while the business was abolished takes effect now."""
+    """Complete the transfers whose date passed while the activity was abolished. Receives `activity_revived`."""
     for transfer in ActivityTransfer.objects.due(timezone.localdate()).filter(activity=activity):
         _complete(transfer, WriteContext(write.actor, "complete_activity_transfer", transfer.reason))
 
 
 def forget_move(move: VersionModel, on: date, write: WriteContext) -> None:
-    """The version `move`, which a transfer split off on `on`, never came about: its undo leaves it alone."""
+    """Remove the version `move`, which a transfer split off on `on`, from that transfer's undo log.
+
+    Call it when the version is canceled, so that undoing the transfer leaves it alone.
+    """
     label, split = move._meta.label, (move.serializable_value("replaces"), {"valid_to": on.isoformat()})
     for transfer in ActivityTransfer.objects.completed().filter(on=on):
         entries = transfer.undo_log["entries"]
@@ -149,7 +160,10 @@ def forget_move(move: VersionModel, on: date, write: WriteContext) -> None:
 
 
 def move_revived(rows: QuerySet, activities: Iterable[Activity], since: date, write: WriteContext) -> None:
-    """`rows` had ended on `since` and last again: they go with the transfers that passed them by, and their undos."""
+    """Apply to the revived `rows` the transfers of `activities` that they missed since they ended on `since`.
+
+    The moves are added to each transfer's undo log.
+    """
     for transfer in ActivityTransfer.objects.completed().filter(activity__in=activities, on__gte=since):
         log, own = undo_log.UndoLog(transfer.target, transfer.on, write), set(rows.all())
         for kind in dependents(transfer.activity_id, transfer.source, transfer.on, target=transfer.target_id):
@@ -164,7 +178,10 @@ def move_revived(rows: QuerySet, activities: Iterable[Activity], since: date, wr
 
 @transaction.atomic
 def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Actor) -> ActivityTransfer:
-    """移管の取消し: the business never left, and all that went with it is back. Raises NotTransferable, BuiltUpon."""
+    """Undo the transfer (移管の取消し), returning the activity and all that moved with it to the former department.
+
+    Raises UndoBlocked if the transfer is already undone, or if later changes are in the way.
+    """
     write = WriteContext(actor, "undo_activity_transfer", reason)
     transfer = _locked(transfer, write)
     if obstacle := undo_obstacle(transfer):
@@ -176,11 +193,11 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
         activity_moved.send(ActivityTransfer, transfer=transfer, heirs=heirs_of(activity), write=write)
     for move in list(lasting(activity, on).filter(moved=True, valid_from__gte=on)):
         drop_move(move, write)
-    # The new department may have begun a change before the day, which no log has.
+    # The new department may have drafted a change before the transfer's date, which is in no undo log.
     begun = ActivityVersion.objects.filter(activity=activity, status__in=UNDECIDED, department=transfer.target)
     for version in [*lasting(activity, on).exclude(department=transfer.source), *begun]:
         is_retitled = version.responsible in (transfer.target.head_title, version.department.head_title)
-        # One that begins after the day may have named another 責任者 than the version before the transfer.
+        # A version that starts after the transfer may have named another responsible (責任者) than the one before it.
         own = version.history.filter(department=transfer.source).order_by("-history_id").first()
         former = own.responsible if own else transfer.former_responsible
         responsible = former if is_retitled else version.responsible
@@ -192,7 +209,7 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
 
 
 def undo_obstacle(transfer: ActivityTransfer) -> str:
-    """Why it cannot be undone, as far as that is known beforehand; empty when it can."""
+    """Return why the transfer cannot be undone, or "" if no obstacle is known beforehand."""
     if transfer.is_undone:
         return "この移管は、既に取り消されています。"
     if ActivityTransfer.objects.standing().filter(activity=transfer.activity_id, on__gt=transfer.on).exists():
@@ -206,7 +223,10 @@ def undo_obstacle(transfer: ActivityTransfer) -> str:
 
 
 def _giver(activity: int, target: Department, on: date, latest: ActivityTransfer | None) -> ActivityVersion:
-    """The version that holds until the transfer. Raises what refuses it."""
+    """Validate a transfer to `target` on `on`, and return the activity's version from which it is transferred.
+
+    Raises NotTransferable or ValidationError.
+    """
     if latest is not None and (latest.completed_on is None or latest.on >= on):
         raise NotTransferable(
             f"{format_date(latest.on)}の移管が登録されています。先にその移管を取り消すか、その実施後の日に移管してください。"
@@ -237,7 +257,7 @@ def _complete(transfer: ActivityTransfer, write: WriteContext) -> ActivityTransf
                 kind.share.with_activity.move(row, log)
     course = [*ActivityTransfer.objects.completed().filter(activity=transfer.activity_id), transfer]
     answers: list[Any] = activity_moved.send(ActivityTransfer, transfer=transfer, heirs=heirs(course), write=write)
-    # Also what is over or given up: should an undo revive it, the new department has not added it.
+    # Include ended and withdrawn rows: if an undo revives one, it must not count as added by the new department.
     held = {*_held(transfer), *(_key(row) for _, rows in answers for row in rows)}
     kept = {"entries": log.entries, "held": sorted(held)}
     validate_and_save(transfer, write, completed_on=timezone.localdate(), undo_log=kept)
@@ -248,7 +268,7 @@ def _complete(transfer: ActivityTransfer, write: WriteContext) -> ActivityTransf
 
 
 def _held(transfer: ActivityTransfer) -> dict[str, str]:
-    """All that hangs on the business in the new department: its key, and its title."""
+    """Return a dict from key to title for all of the activity's dependent rows in the new department."""
     departments = with_successors(transfer.target)
     return {
         _key(row): f"{row._meta.verbose_name}：{share.text(row)}"

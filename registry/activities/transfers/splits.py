@@ -1,6 +1,6 @@
-"""After a 課 splits, what hangs on an activity goes to the half that has it, as in a transfer.
+"""After a section splits, moves each activity's dependent rows to the successor that has the activity.
 
-Nothing is logged for an undo, because a split cannot be cancelled once its day has come. Following twice does no harm.
+Nothing is logged for an undo, because a split cannot be canceled once its date has come. The move is idempotent.
 """
 
 from datetime import date
@@ -23,7 +23,10 @@ ACTION, REASON = "reorganize", "課の分割により、業務の承継先に合
 
 
 def follow_splits(day: date, actor: Actor = SYSTEM) -> None:
-    """For all activities. One that is refused holds no other back, and the office is notified."""
+    """Move every activity's dependent rows to the successor that got the activity in a department split up to `day`.
+
+    An activity that is rejected is reported to the office and does not block the others.
+    """
     versions = ActivityVersion.objects.filter(department__in=reached(*split_by(day)))
     for activity in Activity.objects.filter(pk__in=versions.values("activity")).order_by("pk"):
         _follow(activity, actor)
@@ -33,7 +36,10 @@ def follow_splits(day: date, actor: Actor = SYSTEM) -> None:
 
 
 def follow_moved_work(write: WriteContext, activity: int | None = None, **kwargs: object) -> None:
-    """Receives `work_moved`."""
+    """Move dependent rows after a department split, for `activity` or, if it is None, for all due splits.
+
+    Receives `work_moved`.
+    """
     today = timezone.localdate()
     if activity is not None:
         _follow(Activity.objects.get(pk=activity), write.actor)
@@ -42,7 +48,10 @@ def follow_moved_work(write: WriteContext, activity: int | None = None, **kwargs
 
 
 def follow_registered(version: ActivityVersion, actor: Actor, **kwargs: object) -> None:
-    """Receives `activity_registered`: a first draft gets its half only then."""
+    """Move a newly registered activity's dependent rows to its department, if that came out of a split.
+
+    Receives `activity_registered`, because a first draft is assigned to a successor only on registration.
+    """
     _follow(version.activity, actor)
 
 

@@ -1,4 +1,4 @@
-"""The writes of one transfer, each with the values before it, so that they can be reversed exactly."""
+"""Logs the writes of a transfer with their previous values, so that they can be reversed exactly."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -17,7 +17,10 @@ AGAIN = "元の課に戻すときは、改めて移管を登録してくださ�
 
 @dataclass
 class UndoLog:
-    """An `organization.reassignment.Transferring`. `entries` are JSON."""
+    """Writes rows and logs their previous values as JSON in `entries`, for an undo.
+
+    Implements `organization.reassignment.Transferring`.
+    """
 
     target: Department
     on: date
@@ -25,14 +28,14 @@ class UndoLog:
     entries: list[dict[str, Any]] = field(default_factory=list)
 
     def change(self, row: Any, **values: Any) -> None:
-        """Write `values`, by the names of their columns, onto the row as it is stored now."""
+        """Lock and reload the row, write `values` (by column name) to it, and log the previous values."""
         row = _locked(type(row), row.pk)
         before = {name: getattr(row, name) for name in values}
         _save(row, values, self.write)
         self.created(row, **before)
 
     def created(self, row: Any, **undone: Any) -> None:
-        """Note that the saved `row` gets the values `undone` when the transfer is undone."""
+        """Log that an undo must set the values `undone` on the saved `row`."""
         self.entries.append(
             {
                 "model": row._meta.label,
@@ -45,13 +48,17 @@ class UndoLog:
 
 
 def reverse(entries: Sequence[Mapping[str, Any]], write: WriteContext) -> None:
-    """Give the rows their values back, last write first. Raises BuiltUpon for a row that has gone on since."""
+    """Restore the logged rows' previous values, last write first.
+
+    A text that was edited since is kept. Raises UndoBlocked if another logged value has changed, or if a row with
+    logged text has moved on to another status.
+    """
     for entry in reversed(entries):
         row = _locked(apps.get_model(entry["model"]), entry["pk"])
         after = entry["after"]
         differing = [name for name, value in after.items() if _plain(getattr(row, name)) != value]
         texts = [name for name in after if row._meta.get_field(name).get_internal_type() == "CharField"]
-        # A text that somebody has edited stays; one that has gone through a step is no longer ours to rewrite.
+        # A text that somebody has edited is kept. One whose row has moved on to another status must not be rewritten.
         has_gone_on = bool(texts) and getattr(row, "status", None) not in (entry["status"], Status.WITHDRAWN)
         if has_gone_on or set(differing) - set(texts):
             raise UndoBlocked(f"移管の後に、{row._meta.verbose_name}「{row}」が変更されています。{AGAIN}")
@@ -66,7 +73,7 @@ def _save(row: Any, values: Mapping[str, Any], write: WriteContext) -> None:
     for name, value in values.items():
         setattr(row, name, row._meta.get_field(name).to_python(value))
     if hasattr(row, "lock"):
-        row.lock += 1  # an editor that is open must not write the old department's words back
+        row.lock += 1  # an open edit form must not write the old department's text back
     rewrite(row, write)
 
 

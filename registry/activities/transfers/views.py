@@ -1,4 +1,4 @@
-"""The pages of a transfer."""
+"""The pages for recording, completing and undoing an activity's transfer (移管)."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -25,11 +25,14 @@ from registry.filing.procedure.later_writes import Scope
 from registry.filing.procedure.undo_effects import Effect, named
 from registry.filing.procedure.views import RemaindersMixin
 
-SHOWN = 10  # titles of each kind
+SHOWN = 10  # how many titles of each kind the preview lists
 
 
 class SectionField(forms.ModelChoiceField):
-    """A 課 of any 実施機関, which the label names, with its days where it does not exist today."""
+    """A choice of sections (課) from all organs (実施機関).
+
+    Each label names the organ, and gives the start or end date of a section that does not exist today.
+    """
 
     def label_from_instance(self, obj: Any) -> str:
         label, today = f"{obj.lineage[-1].name}　{obj.full_name}", timezone.localdate()
@@ -41,7 +44,7 @@ class SectionField(forms.ModelChoiceField):
 
 
 class TransferForm(StepForm):
-    """業務の移管."""
+    """The form for transferring an activity to another section (業務の移管)."""
 
     department = SectionField(label="移管先の課", queryset=Department.objects.none(), empty_label="選択してください")
     on = day_field("移管日", "例：R9.4.1。この日から移管先の所管になります。過去の日も、将来の日も入力できます。")
@@ -56,7 +59,7 @@ class TransferForm(StepForm):
 
 @dataclass(frozen=True)
 class Group:
-    """One kind of rows in the preview."""
+    """One kind of dependent rows in the transfer's preview, with the titles of those that move and those that stay."""
 
     label: str
     going: str
@@ -84,7 +87,7 @@ class TransferActivityView(ActivityStepView):
 
 
 class TransferView(ServiceView):
-    """A step on one transfer of the URL's business."""
+    """Base view for an action on one transfer of the activity that the URL names."""
 
     def get_object(self) -> Any:
         activity = self.find(Activity.objects.all())

@@ -1,4 +1,4 @@
-"""The destruction of one document of a decided list, and what its line then says in the 廃棄の記録."""
+"""Destroys one document of a decided disposal list, and notes the result in the disposal record (廃棄の記録)."""
 
 from datetime import date
 
@@ -21,7 +21,10 @@ ACTION = "decide_disposal"
 
 @transaction.atomic
 def destroy(item: DisposalItem, *, on: date, actor: Actor) -> None:
-    """Destroy the document's key, and the files that no living document names. The caller has locked the list."""
+    """Destroy the document's encryption key and its files that no other document uses, and mark the item disposed of.
+
+    The caller must have locked the disposal list.
+    """
     kind = kinds.get(item.kind)
     if kind.erased_files:
         for stored in kind.erased_files(item.document):
@@ -33,7 +36,7 @@ def destroy(item: DisposalItem, *, on: date, actor: Actor) -> None:
     _discard_files(item, actor)
     item.status = ItemStatus.DISPOSED
     item.save_as(actor, action=ACTION)
-    transaction.on_commit(caches[PRINTS].clear)  # what was printed before may show what is destroyed
+    transaction.on_commit(caches[PRINTS].clear)  # cached prints may show the destroyed data
 
 
 def _discard_files(item: DisposalItem, actor: Actor) -> None:
@@ -45,7 +48,7 @@ def _discard_files(item: DisposalItem, actor: Actor) -> None:
     living = StoredFile.objects.filter(discarded_at=None)
     unused = living.filter(pk__in=named - in_use(named, _given_up(item)))
     discarded = discard(unused, action=ACTION, actor=actor, at=timezone.now())
-    # Files are stored by their content, which stays while another row has the same.
+    # Files are stored by content hash, so the content survives while another row has the same digest.
     digests = {stored.digest for stored in discarded}
     destroyed = digests - set(living.filter(digest__in=digests).values_list("digest", flat=True))
     for stored in [*discarded, *living.filter(pk__in=named)]:
@@ -58,13 +61,15 @@ def _discard_files(item: DisposalItem, actor: Actor) -> None:
 
 
 def _trail(holding: kinds.Holding) -> QuerySet:
-    """Return the history rows that name a file, which a document keeps even after it was replaced."""
+    """Return the history rows of the holding's model that refer to a file. A document keeps even replaced files."""
     rows: QuerySet = holding.model.history.exclude(**{holding.file: None})  # type: ignore[attr-defined]
     return rows
 
 
 def _given_up(item: DisposalItem) -> dict[tuple[type[Model], str], QuerySet]:
-    """Return the history rows of this document and of those destroyed before, as `in_use` takes them."""
+    """Return the file-referencing history rows of this document and of those destroyed earlier, in the form `in_use`
+    takes.
+    """
     ended = DisposalItem.objects.filter(status=ItemStatus.DISPOSED) | DisposalItem.objects.filter(pk=item.pk)
     given_up = {}
     for kind in kinds.all_kinds():
@@ -76,7 +81,10 @@ def _given_up(item: DisposalItem) -> dict[tuple[type[Model], str], QuerySet]:
 
 
 def _correct_earlier_lines(item: DisposalItem, digests: set[str], actor: Actor) -> None:
-    """A file that documents of one list share goes with the last of them, and the others have counted it as kept."""
+    """Recount the files just destroyed on the list's earlier items, which had counted them as kept.
+
+    A file shared by several documents of one list is destroyed only with the last of them.
+    """
     earlier = item.disposal.items.filter(status=ItemStatus.DISPOSED, kept_files__gt=0)
     lines = {(line.kind, line.document): line for line in earlier}
     if not lines:

@@ -1,4 +1,4 @@
-"""The disposal as a job. Each document is a transaction, and the states of the lines say where to go on."""
+"""Runs a disposal as a background job, one transaction for each document. It resumes from the items' statuses."""
 
 from datetime import date, datetime
 from functools import partial
@@ -30,7 +30,10 @@ SPARED = "決定の後に廃棄の対象でなくなったため、廃棄して�
 def start_disposal(
     disposal: Disposal, *, seen: str, on: date, actor: User, on_paper: PaperApproval | None = None
 ) -> Job:
-    """Record the decision and leave the destruction to the worker. Raises as `decide_disposal`."""
+    """Record the decision on the disposal list, and queue the job that destroys its documents.
+
+    Raises the same errors as `decide_disposal`.
+    """
     expired = run_out(disposal)  # before the lock is taken; the job checks each document again
     with transaction.atomic():
         disposal = deciding.record_decision(disposal, expired, seen=seen, on=on, actor=actor, on_paper=on_paper)
@@ -39,7 +42,7 @@ def start_disposal(
 
 
 def work(job: Job, progress: Progress, disposal: int) -> None:
-    """Destroy what is left of the list."""
+    """Run the disposal job: destroy the list's remaining documents, and report those that were spared."""
     decided = _carry_out(Disposal.objects.get(pk=disposal), job.owner, progress)
     for item in decided.items.spared():
         progress.fail(str(item), SPARED)
@@ -48,14 +51,17 @@ def work(job: Job, progress: Progress, disposal: int) -> None:
 
 
 def finish_abandoned(now: datetime) -> None:
-    """Finish the lists whose job has given up. This is a chore, so it is retried, and its failure is a task."""
+    """Finish the running disposals whose job has given up.
+
+    This is a periodic job, so it is retried, and a failure shows up as a task.
+    """
     for disposal in Disposal.objects.filter(status=DisposalStatus.RUNNING):
         if not Job.objects.filter(kind=KIND, state__in=UNFINISHED, arguments__disposal=disposal.pk).exists():
             _notify_decider(_carry_out(disposal, SYSTEM, Progress()))
 
 
 def _notify_decider(disposal: Disposal) -> None:
-    """The last that the head has heard is that the job failed."""
+    """Notify the user who decided the disposal that it has completed. Their last notice was that the job had failed."""
     words = f"中断していた{disposal.year_label}の文書の廃棄が完了しました。{disposal.outcome}"
     if spared := disposal.items.spared().count():
         words += f"決定の後に廃棄の対象でなくなった文書が{spared:,}件あります。"
@@ -77,7 +83,8 @@ def _carry_out(disposal: Disposal, actor: Actor, progress: Progress) -> Disposal
 
 def _dispose_of(item: DisposalItem, actor: Actor, progress: Progress) -> None:
     kind = kinds.get(item.kind)
-    # This check is a third of a request's work. Where `erase` repeats it under the lock, others can write meanwhile.
+    # This check is a third of the work for a disclosure request. If `erase` repeats it under the lock, it can run
+    # before the lock, so that others can write meanwhile.
     is_checked = kind.erase_checks and is_run_out(item)
     with write_lock.named_transaction(deciding.NAME):
         lock_rows(Disposal.objects.filter(pk=item.disposal_id))
@@ -98,7 +105,7 @@ def _destroy_unless_in_use(item: DisposalItem, actor: Actor) -> None:
     except DomainError:
         if is_run_out(item):
             raise
-        item.refresh_from_db()  # `destroy` has counted files that stay
+        item.refresh_from_db()  # discard the counts that the failed `destroy` left on the item
         _spare(item, actor)
 
 

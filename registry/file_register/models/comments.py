@@ -11,7 +11,7 @@ from registry.filing.sheets.comment_base import CommentState
 
 
 class CellComment(TrackedModel):
-    """A reviewer has one for a cell in each review."""
+    """A reviewer's comment on one cell of an activity or a file. A reviewer has at most one per cell in each review."""
 
     activity_version = models.ForeignKey(
         ActivityVersion, models.PROTECT, null=True, blank=True, related_name="comments", verbose_name="業務登録"
@@ -26,8 +26,8 @@ class CellComment(TrackedModel):
     )
     cell = models.CharField("欄", max_length=60)
     label = models.TextField("欄の名称")
-    text = models.TextField("コメント", blank=True, validators=[reason_text])  # empty once it is taken back
-    # Another answer than this one settles the comment.
+    text = models.TextField("コメント", blank=True, validators=[reason_text])  # empty once the comment is withdrawn
+    # The cell's text at the time of the comment. Changing that text resolves the comment.
     wording = models.TextField("コメント時の記載", blank=True)
     reply = models.TextField("修正しない理由", blank=True, validators=[reason_text])
     state = models.CharField("状態", max_length=10, choices=CommentState, default=CommentState.OPEN)
@@ -51,5 +51,5 @@ class CellComment(TrackedModel):
 
     @property
     def place(self) -> str:
-        """A comment on a 記録票 names its cell by this too."""
+        """The label of the commented cell. Comments on records (記録票) have a property of the same name."""
         return self.label

@@ -1,1 +1,1 @@
-"""個人情報ファイルの手続: every write of the register of files."""
+"""The services that write to the register of personal files (個人情報ファイル)."""

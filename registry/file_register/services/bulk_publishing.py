@@ -22,12 +22,15 @@ from registry.file_register.services.publishing import refuse_ahead
 from registry.filing.states import ActivityStatus
 
 ACTION = "publish_migrated_files"
-_NAMED = 3  # files in a message
+_NAMED = 3  # how many files an error message names
 
 
 @dataclass(frozen=True)
 class Candidate:
-    """A migrated file that was never published; `register` is None where `obstacle` keeps it out."""
+    """A migrated file that was never published, with the public register that it belongs in.
+
+    `register` is None if the file cannot be published, and `obstacle` then says why.
+    """
 
     version: PersonalFileVersion
     register: PublicRegister | None
@@ -36,7 +39,9 @@ class Candidate:
 
 
 def candidates(day: date) -> list[Candidate]:
-    """The migrated files in force on `day` that were never published, by department and name; one query."""
+    """Return the migrated files in force on `day` that were never published, ordered by department and
+    name; one query.
+    """
     same_file = {"file": OuterRef("file")}
     rows = PersonalFileVersion.objects.as_of(day).filter(
         Exists(PersonalFileVersion.objects.filter(is_migrated=True, **same_file)),
@@ -57,22 +62,23 @@ def _candidate(version: PersonalFileVersion, day: date) -> Candidate:
 
 
 def digest(found: list[Candidate]) -> str:
-    """The same while the same contents would be published in the same registers."""
+    """Return a hash of the candidates that changes whenever their contents or their target registers do."""
     seen = [(one.version.pk, one.version.lock, str(one.register), one.is_undecided) for one in found]
     return hashlib.sha256(repr(seen).encode()).hexdigest()
 
 
 @write_lock.named_transaction("移行したファイルの一括公表")
 def publish_migrated_files(*, on: date, seen: str, actor: Actor, with_undecided: bool = False) -> list[PublicEntry]:
-    """Put each of today's `candidates` into the register that the rule asks for, from `on`; all or none.
+    """Publish each of today's `candidates` in its required public register, dated `on`; all or none.
 
-    `seen` is their `digest` as the user saw them. A file whose number of persons is unknown is published only
-    `with_undecided`. Raises NotPermitted, DomainError, and ValidationError for a day ahead or
-    one on which a file could not have been published as it is today.
+    `seen` is their `digest` as the user saw them. A file whose count of persons is unknown is published only if
+    `with_undecided` is true. Raises NotPermitted, DomainError, or ValidationError for a future date or one on which a
+    file could not have been published as it is today.
     """
     rules.require_action(actor, ACTION)
     refuse_ahead("on", on)
-    list(PersonalFile.objects.select_for_update().order_by("pk").values_list("pk"))  # as `locked` does for one
+    # lock all files, as `locked` does for one
+    list(PersonalFile.objects.select_for_update().order_by("pk").values_list("pk"))
     found = candidates(timezone.localdate())
     if digest(found) != seen:
         raise DomainError("画面を開いた後に、対象のファイルが変更されました。一覧を確認して、再度実行してください。")
@@ -91,7 +97,10 @@ def publish_migrated_files(*, on: date, seen: str, actor: Actor, with_undecided:
 
 
 def _require_possible(chosen: list[Candidate], on: date) -> None:
-    """A file that was not counted by `on` is undecided on that day, which allows the Act's register."""
+    """Raise ValidationError unless each chosen file could have been published on `on` in the same register as today.
+
+    A file that had no count of persons by `on` is undecided on that date, which allows the Act's register.
+    """
     then = {one.version.pk: one for one in candidates(on)}
 
     def is_possible(one: Candidate) -> bool:

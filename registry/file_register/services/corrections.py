@@ -1,4 +1,7 @@
-"""個人情報ファイルの訂正と取消し: the services. `registry.filing.procedure.corrections` describes each."""
+"""The services that correct (訂正) and undo (取消し) a personal file's registration.
+
+`registry.filing.procedure.corrections` describes each.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -77,7 +80,10 @@ class Files(CustomFieldRegister):
         validate_and_save(last.file, write, abolished_on=on, abolition_reason=reason)
 
     def department_after(self, change: Any, base: Any) -> Department:
-        """A successor that has filed it takes the file."""
+        """Return the department that `change` has once it is based on `base`.
+
+        That is the department of `base`, unless a successor department filed the change and so takes over the file.
+        """
         return self.department(base if change.department_id == change.replaces.department_id else change)
 
     def activities(self, version: Any) -> list[int]:
@@ -94,7 +100,9 @@ class Files(CustomFieldRegister):
             yield replace(plan, follows_end=bool(lead and lead.ends_on))
 
     def call_off(self, plan: Plan, write: WriteContext) -> None:
-        """A file that was to lose the activity keeps it."""
+        """Cancel the file's planned abolition, or restore its link to an activity whose planned
+        abolition is canceled.
+        """
         if plan.is_end:
             super().call_off(plan, write)
         for one in [plan.version, *self.followers(plan.version)] if plan.follows_end else ():
@@ -107,7 +115,10 @@ class Files(CustomFieldRegister):
             self.set_parts(one, {*one.activities} - {version.filed_with.activity}, write)
 
     def unpublish(self, version: Any, write: WriteContext) -> None:
-        """That it was published is a fact, so the entry is struck out from today."""
+        """Mark the file's open public entries as removed today.
+
+        They are not deleted, since the publication did happen.
+        """
         for entry in version.file.public_entries.filter(removed_on=None):
             validate_and_save(entry, write, removed_on=timezone.localdate())
 
@@ -125,7 +136,9 @@ class Files(CustomFieldRegister):
         return moved
 
     def check_corrected_day(self, version: PersonalFileVersion, on: date) -> None:
-        """A file was not published before it was held."""
+        """Raise ValidationError if `on` would move the start of the file's first version to after its first
+        publication.
+        """
         first = version.file.public_entries.order_by("published_on").first()
         if version.replaces_id is None and first and on > max(first.published_on, version.valid_from or on):
             day = format_date(first.published_on)
@@ -135,7 +148,11 @@ class Files(CustomFieldRegister):
         steps.refuse_before_activity(version, on)
 
     def before_new_end(self, last: Any, on: date, write: WriteContext) -> Any:
-        """A file that was no longer held on the day of a transfer did not go with it."""
+        """Withdraw the file's trailing versions that a move created on or after the new end `on`; return the new last
+        version.
+
+        A file that was no longer held on the date of a transfer did not move with it.
+        """
         while last.moved and on <= last.valid_from:
             forget_move(last, last.valid_from, write)
             before = last.replaces
@@ -161,13 +178,17 @@ def correct_personal_file(
     actor: Actor,
     activities: Iterable[Activity] | None = None,
 ) -> PersonalFileVersion:
-    """個人情報ファイルの誤記の訂正; `activities` None leaves the links. An entry says it after its 修正."""
+    """Correct a mistake in a registered version of a personal file (誤記の訂正).
+
+    If `activities` is None, the links stay unchanged. The public entry shows the correction only after its amendment
+    (修正).
+    """
     write, parts = WriteContext(actor, FILES.correct, reason), None if activities is None else set(activities)
     return follow_split(corrections.correct(FILES, version, write, values=values, lock=lock, parts=parts), write)
 
 
 def register_effects() -> None:
-    """Called once, while the application starts."""
+    """Register the file register, the side effects of its undos and its rewrite receiver. Called once, at startup."""
     transitions.REGISTERS[FILES.model] = TIMELINES[FILES.identity] = FILES
     undo_effects.register(FILES.undo_registration, _of_registration)
     undo_effects.register(FILES.undo_abolition, _of_abolition)
@@ -180,7 +201,8 @@ def _before_rewrite(row: PersonalFileVersion, write: WriteContext, **kwargs: Any
 
 
 def _of_registration(version: PersonalFileVersion) -> Iterator[Effect]:
-    # What a 一括反映 wrote goes with the registration, and is the office's task again where it is still needed.
+    # Versions written by an entry update (一括反映) are undone with the registration. If one is still needed, it
+    # becomes the office's task again.
     later = FILES.versions(version).filter(valid_from__gt=version.valid_from, moved=True)
     if PersonalFileVersion.history.filter(id__in=later, history_type="+").exclude(action="update_entries").exists():
         yield Effect("この後に、業務とともに移管されています。先に業務の移管を取り消してください。")
@@ -189,12 +211,15 @@ def _of_registration(version: PersonalFileVersion) -> Iterator[Effect]:
 
 
 def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
-    """The entry that was struck out because of it, unless the file may not be published today."""
+    """Yield the effect of undoing a file's abolition: restoring the public entry that was removed because of it.
+
+    Yields nothing if the file may not be published today.
+    """
     file, today = last.file, timezone.localdate()
     entry = file.public_entries.order_by("published_on", "pk").last()
     entered = file.history.filter(action="abolish_personal_file").order_by("history_id").last()
     days = [file.abolished_on]
-    if entered:  # the day may have been corrected since the entry was struck out
+    if entered:  # the abolition's date may have been corrected since the public entry was removed
         days += [entered.abolished_on, timezone.localdate(entered.history_date)]
     since = min(filter(None, days))
     if entry is None or entry.removed_on is None or entry.removed_on < since:
@@ -208,12 +233,16 @@ def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
 
 
 def _of_activity(version: ActivityVersion) -> Iterator[Effect]:
-    """What was registered with it goes back with it; any other file stands in the way of a first one's undo."""
+    """Yield the effects on files of undoing an activity's registration.
+
+    Files registered with the activity are undone with it. Any other file that uses the activity blocks the undo of its
+    first version.
+    """
     for file in version.companions.filter(status=ActivityStatus.REGISTERED):
         for effect in corrections.registration_effects(FILES, file):
             yield replace(effect, text=f"個人情報ファイル「{file.name}」：{effect.text}")
     files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=ActivityStatus.WITHDRAWN)
-    # A file that was already under way before the registration does not rest on it.
+    # A file that was already being filed before the registration does not depend on it.
     since = version.history.filter(status=version.status).order_by("history_id").values("history_date")[:1]
     earlier = PersonalFileVersion.history.filter(history_date__lt=since).values("id")
     files = files.exclude(valid_from=None, pk__in=earlier)

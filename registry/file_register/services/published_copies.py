@@ -1,6 +1,7 @@
-"""An entry keeps the words that it was published with, also when their version is rewritten (令第21条第3項).
+"""Preserves a public entry's published text when the file's version is rewritten in place (令第21条第3項).
 
-The entry then points to a copy, so the file has the duty 修正 as after a change, and the public sees the correction.
+The entry then points to a copy, so the file has a duty to amend it (修正) as after a change, and the public sees the
+correction.
 """
 
 from collections.abc import Sequence
@@ -15,10 +16,14 @@ from registry.filing.states import ActivityStatus
 
 
 def keep_published_words(row: PersonalFileVersion, write: WriteContext, fields: Sequence[str]) -> None:
-    """Call before `row` is saved with other values of `fields`. Words that come back take their entry back."""
+    """Point the public entries of `row` to a copy of its stored `fields` if its published text is about to change.
+
+    Call it before saving `row`. If the text reverts to that of an earlier copy, the entries point to `row` again.
+    """
     states = PublishedState.objects.filter(entry__file=row.file_id).select_related("version")
     published = {state.version for state in states}
-    for version in sorted(published, key=lambda one: one != row):  # the row's own entries leave before others return
+    # move entries off `row` before any are moved back to it
+    for version in sorted(published, key=lambda one: one != row):
         is_same = _words(version) == _words(row)
         if version == row and not is_same:
             copy = PersonalFileVersion(
@@ -27,7 +32,7 @@ def keep_published_words(row: PersonalFileVersion, write: WriteContext, fields: 
             )  # fmt: skip
             _point(version, validate_and_save(copy, write, custom_values=with_internal_values(version, row)), write)
         elif version.is_published_copy and version.replaces_id == row.pk:
-            # An internal value was not published, so it follows the correction: its field may become public.
+            # An internal value was not published, so the copy gets the corrected one: its field may become public.
             custom_values = with_internal_values(version, row)
             if is_same:
                 _point(version, row, write)

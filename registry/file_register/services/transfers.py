@@ -1,4 +1,4 @@
-"""How a file goes with a business that is transferred. A published one then has the duty 修正, as after any change."""
+"""Moves a file along with a transferred activity. A published file then has a duty to amend its entry (修正)."""
 
 from collections.abc import Collection, Mapping
 from datetime import date
@@ -16,13 +16,13 @@ from registry.filing.states import ActivityStatus
 
 
 def files_of(activity: int, departments: Collection[int], on: date) -> QuerySet:
-    """The versions, from `on`, of the departments' files that serve the business."""
+    """Return the versions, not ended by `on`, of the files of `departments` that the activity uses."""
     serving = _from(on).filter(activity_links__activity=activity, activity_links__is_linked=True)
     return _from(on).filter(department__in=departments, file__in=serving.values("file")).order_by("pk")
 
 
 def serves_another(version: PersonalFileVersion, activity: int, departments: Collection[int], on: date) -> bool:
-    """Whether a business that stays in the departments uses the file too."""
+    """Return whether another activity that stays in `departments` also uses the file."""
     day = max(on, timezone.localdate())
     links = FileActivity.objects.filter(version__in=_from(day).filter(file=version.file_id), is_linked=True)
     others = ActivityVersion.objects.as_of(day).filter(activity__in=links.values("activity"))
@@ -30,12 +30,15 @@ def serves_another(version: PersonalFileVersion, activity: int, departments: Col
 
 
 def move_file(version: PersonalFileVersion, transferring: Transferring) -> None:
-    """To the target, under its names."""
+    """Move the file's version to the transfer's target department, with that department's section and organ names."""
     change_from(version, {"department_id": transferring.target.pk, **names_of(transferring.target)}, transferring)
 
 
 def change_from(version: PersonalFileVersion, values: Mapping[str, object], transferring: Transferring) -> None:
-    """Split the version on the day; one that begins then or later, or is under way, changes in place."""
+    """Apply `values` to the file from `transferring.on`, by splitting the version on that date.
+
+    A version that starts on or after that date, or is still being filed, is changed in place.
+    """
     on, write = transferring.on, transferring.write
     values = {"department_id": version.department_id, **values}
     if version.valid_from is None or version.valid_from >= on:
@@ -47,7 +50,7 @@ def change_from(version: PersonalFileVersion, values: Mapping[str, object], tran
     )
     transferring.created(moved, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None)
     link_activities(moved, version.activities, actor=write.actor, action=write.action, reason=write.reason)
-    # A version is replaced once: those that follow it make room first.
+    # A version can have only one replacement, so its existing ones are repointed first.
     for follower in version.replaced_by.exclude(status=ActivityStatus.WITHDRAWN):
         transferring.change(follower, replaces_id=moved.pk)
     transferring.change(moved, replaces_id=version.pk)

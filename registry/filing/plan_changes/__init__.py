@@ -1,1 +1,1 @@
-"""予定の変更: 日付の変更 and 終了の取りやめ in all three registers. Start at `services.py`."""
+"""Plan changes (予定の変更) in all three registers: moving a date, and canceling an end. Start at `services.py`."""

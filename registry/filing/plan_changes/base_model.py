@@ -1,4 +1,4 @@
-"""The fields of a request to change a plan (予定の変更). An app supplies the table."""
+"""The abstract model of a request to change a plan (予定の変更). An app supplies the concrete model."""
 
 from collections.abc import Iterable
 from typing import ClassVar
@@ -16,17 +16,18 @@ from registry.filing.states import ActivityStatus
 
 
 class AbstractPlanChange(DepartmentScoped, TrackedModel):
-    """予定の変更: a request to move what is accepted for `day`, or to call its end off."""
+    """A request to reschedule or cancel a start, change or end that was accepted for `day` (予定の変更)."""
 
-    table: ClassVar[type[AbstractPlanChange]]  # the concrete model, which its app sets while it starts
+    table: ClassVar[type[AbstractPlanChange]]  # the concrete model, which its app sets at startup
 
     department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="所管課")
     status = models.CharField("状態", max_length=16, choices=ActivityStatus)
     title = models.TextField("件名")
-    day = models.DateField("予定の日")  # of an end, the first without force
-    on = models.DateField("変更後の日", null=True, blank=True)  # None: the end is called off
-    due_on = models.DateField("受理の期限")  # afterwards its acceptance corrects the past
-    # Keys and no foreign keys, since most of the tables are of apps above this one. The first was asked about.
+    day = models.DateField("予定の日")  # for an end, the first day no longer in force
+    on = models.DateField("変更後の日", null=True, blank=True)  # None means that the plan is canceled
+    due_on = models.DateField("受理の期限")  # accepting it after this date corrects the past
+    # String keys, not foreign keys, because most of the tables belong to higher apps. The first is the plan that the
+    # request was made for.
     members = models.JSONField("対象の予定", default=list, editable=False)
     reason = models.TextField("理由", validators=[reason_text])
     return_reason = models.TextField("差戻し・取下げ・取消しの理由", blank=True)
@@ -38,22 +39,21 @@ class AbstractPlanChange(DepartmentScoped, TrackedModel):
         return self.title
 
     def get_absolute_url(self) -> str:
-        """Its page."""
         return reverse("view_planchange", args=[self.pk])
 
     @property
     def is_final(self) -> bool:
-        """Whether it calls off a start or a change, which no undo brings back."""
+        """Whether the request cancels a start or a change, which cannot be undone."""
         return self.on is None and any(one["key"].endswith("start") for one in self.members[:1])
 
     @property
     def is_duplicate(self) -> bool:
-        """Whether it strikes out whole entries that were filed twice."""
+        """Whether the request strikes out whole entries that were filed twice."""
         return any(member.get("is_duplicate") for member in self.members)
 
     @property
     def is_late(self) -> bool:
-        """Whether accepting it today would change what has been in force."""
+        """Whether accepting the request today would change what has already been in force."""
         today = timezone.localdate()
         return self.day <= today or (self.on or today) < today
 
@@ -63,10 +63,12 @@ class AbstractPlanChange(DepartmentScoped, TrackedModel):
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
-        """What was accepted is open to all staff, as its entries are."""
+        """Return the filter for the requests that all staff may see: the accepted ones, since their entries are visible
+        too.
+        """
         return Q(status=ActivityStatus.REGISTERED)
 
 
 def plan_changes() -> models.QuerySet[AbstractPlanChange]:
-    """Return all requests."""
+    """Return a QuerySet of all plan change requests, from the concrete model."""
     return AbstractPlanChange.table._default_manager.all()

@@ -1,4 +1,6 @@
-"""変更する: what can have happened to an entry now, each in plain words beside the step that it leads to."""
+"""Builds an entry's change menu (変更する): what may have happened to it, in plain words, and the step
+for each case.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from datetime import date, timedelta
@@ -26,12 +28,12 @@ from registry.filing.timeline import (
     timeline_of,
 )
 
-# A department's page looks for a waiting request only so long after a plan's day, which saves the others a query.
+# For a department, a pending request is looked up only this long after a plan's date, which saves other pages a query.
 _RECENT = timedelta(days=60)
 
 
 class Option(NamedTuple):
-    """An answer to 何がありましたか."""
+    """An item of the change menu: an answer to "what happened?" (何がありましたか), and the step that it links to."""
 
     words: str
     step: str
@@ -39,7 +41,7 @@ class Option(NamedTuple):
 
 
 class Menu(NamedTuple):
-    """For registry/_change_menu.html. `waiting`: the request under way that names the entry."""
+    """An entry's change menu, for registry/_change_menu.html. `waiting` is the entry's pending plan change, if any."""
 
     options: list[Option]
     waiting: AbstractPlanChange | None = None
@@ -47,12 +49,12 @@ class Menu(NamedTuple):
 
 
 def actions_of(its: Timeline) -> list[str]:
-    """Those that `change_menu` needs the permission table's answer to."""
+    """Return the actions of the register `its` whose permissions `change_menu` needs to check."""
     return [its.revise, *its.endings, services.SUBMIT]
 
 
 def plan_url(plan: Plan, *, calls_off: bool = False) -> str:
-    """Of the form that moves it, or calls it off."""
+    """Return the URL of the form that reschedules the plan, or with `calls_off` cancels it."""
     of_end, of_start = ("continue", "cancel") if calls_off else ("end", "start")
     what = of_end if plan.is_end else of_start
     return reverse(services.SUBMIT, args=[plan.timeline.identity, plan.version.pk, what])
@@ -67,9 +69,10 @@ def change_menu(
     allowed: Collection[str] | None = None,
     was_changed: bool = True,
 ) -> Menu:
-    """Of an entry's `versions`; `is_busy`: one is under way.
+    """Return the change menu that `user` gets for the entry with these `versions`.
 
-    Where the page has asked already: `allowed`, and `was_changed`, whether any 予定の変更 names the entry.
+    `is_busy` is whether a version is being filed. To save queries, a page that already knows them passes `allowed`, the
+    permitted actions, and `was_changed`, whether any plan change (予定の変更) names the entry.
     """
     if not versions:
         return Menu([])
@@ -113,7 +116,7 @@ def change_menu(
 
 
 def _corrections(plans: Sequence[Plan], today: date) -> Iterator[Option]:
-    """Offer the last start or change and the end that have passed, and to strike the entry out."""
+    """Yield menu options to correct the last past start or change and the past end, and to strike out the entry."""
     passed = {plan.is_end: plan for plan in plans if plan.day <= today and not plan.follows_end}
     for plan in passed.values():
         day = format_date(plan.day - plan.offset)
@@ -127,7 +130,10 @@ def _corrections(plans: Sequence[Plan], today: date) -> Iterator[Option]:
 
 
 def _changes(its: Timeline, line: Sequence[Version]) -> Iterator[Option]:
-    """One for each version that people have filed, since a change is drafted from that of its day."""
+    """Yield a "content changes" menu option for the first version in `line` and each later one that a person filed.
+
+    Each needs its own option, because a change is drafted from the version in force on its date.
+    """
     first, *later = [line[0], *(one for one in line[1:] if not getattr(one, "moved", False))]
     before = f"（{format_date(later[0].valid_from)}より前から）" if later else ""
     yield Option(f"内容が変わる{before}", its.steps[its.revise], its.url(first, its.revise))

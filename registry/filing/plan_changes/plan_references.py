@@ -1,4 +1,4 @@
-"""What a request remembers of the plans that it names, and whether that still holds."""
+"""Stores a snapshot of the plans that a plan change request names, and checks whether it is still current."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
@@ -17,7 +17,7 @@ type Member = dict[str, Any]  # an item of `PlanChange.members`
 
 
 class PlanGone(DomainError):
-    """The entry is no longer the one that the request was made for."""
+    """Raised when an entry or its planned dates have changed since a plan change was requested for it."""
 
     def __init__(self, title: str, changed: str = "登録の内容または予定") -> None:
         super().__init__(
@@ -26,7 +26,7 @@ class PlanGone(DomainError):
 
 
 def member_for(plan: Plan) -> Member:
-    """Return what a request stores of the plan."""
+    """Return the JSON snapshot of the plan that a request stores in `PlanChange.members`."""
     timeline = plan.timeline
     days = {"written": plan.written, "former_written": timeline.written_start(plan)}
     return {
@@ -51,7 +51,10 @@ def version_for(member: Member) -> Version:
 
 
 def plans_of(change: AbstractPlanChange, day: date) -> list[Plan]:
-    """Return its members as they are planned for `day`, which is `change.on` for an undo. Raises PlanGone."""
+    """Return the plans that the request names, as currently scheduled for `day`.
+
+    `day` is `change.day`, or `change.on` for an undo. Raises PlanGone if one is no longer scheduled so.
+    """
     found = []
     for member in change.members:
         has_own_day = change.on is None and "day" in member
@@ -64,13 +67,15 @@ def plans_of(change: AbstractPlanChange, day: date) -> list[Plan]:
 
 
 def require_unchanged(change: AbstractPlanChange) -> None:
-    """Raise PlanGone if an entry has other versions, days or another owner than when the request was made."""
+    """Raise PlanGone if one of the request's entries has other versions, dates or another owner than
+    when it was made.
+    """
     asked_at = _asked_at(change)
     for member in change.members:
         timeline = timeline_for(member)
         version = version_for(member)
         now = _entry_state(timeline, timeline.versions(version))
-        # Release 0.6.0 stored no state, so its requests are compared with the trail.
+        # Release 0.6.0 stored no state, so its requests are compared with the audit trail.
         then = member.get("entry") or _entry_state(timeline, timeline.versions_at(version, asked_at))
         if then["owner"] != now["owner"] and _final_successors(then["owner"]) != _final_successors(now["owner"]):
             raise PlanGone(member["title"], "所管課")
@@ -81,7 +86,7 @@ def require_unchanged(change: AbstractPlanChange) -> None:
 
 
 def why_outdated(change: AbstractPlanChange) -> str:
-    """Return the refusal of `require_unchanged`, or an empty text."""
+    """Return a message that says why the plan change request is outdated, or "" if it is not."""
     try:
         require_unchanged(change)
     except PlanGone as gone:
@@ -90,7 +95,7 @@ def why_outdated(change: AbstractPlanChange) -> str:
 
 
 def later_writes(change: AbstractPlanChange) -> Iterator[str]:
-    """Name what was written on the same versions since the request, such as a correction or a contract's number."""
+    """Yield a message for each of the request's versions that was written to after the request, as by a correction."""
     asked_at = _asked_at(change)
     for member in change.members:
         writes = version_for(member).history.filter(history_date__gt=asked_at).order_by("history_id")
@@ -110,13 +115,16 @@ def _plan_on(member: Member, day: date) -> Plan:
 
 def _entry_state(timeline: Timeline, versions: Iterable[Version]) -> dict[str, Any]:
     ordered = sorted(versions, key=lambda version: (version.valid_from or date.min, version.pk))
-    # An abolition stands on whichever version is last, and a reorganization may add one.
+    # An end is not identified by its version: an abolition is stored on the last one, and a reorganization may add one.
     plans = [f"{plan.day} {'end' if plan.is_end else plan.version.pk}" for plan in timeline.plans(ordered, date.min)]
     return {"plans": sorted(plans), "owner": timeline.department(ordered[-1]).pk if ordered else 0}
 
 
 def _final_successors(department_id: int) -> list[Department]:
-    """A renamed or merged department goes on with its requests."""
+    """Return the department's final successors, or the department itself if it does not end.
+
+    A renamed or merged department keeps its requests.
+    """
     department = Department.objects.filter(pk=department_id).first()
     return successors_on(department, date.max) if department else []
 

@@ -1,4 +1,7 @@
-"""A department asks, its head approves, the office accepts. Each register's `Timeline` does the writing."""
+"""The steps of a plan change (予定の変更): a department requests it, its head approves, and the office accepts.
+
+Each register's `Timeline` writes the new dates.
+"""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -46,20 +49,22 @@ from registry.filing.timeline import (
 )
 
 SUBMIT = "submit_plan_change"
-MOVE, CALL_OFF = "move_day", "call_off_end"  # in the trail of the entries
+MOVE, CALL_OFF = "move_day", "call_off_end"  # the action codes in the entries' audit trail
 LAPSE = "lapse_plan_change"
 
 
 def of_entry(version: Version) -> QuerySet[AbstractPlanChange]:
-    """The requests that name its entry and were not given up, newest first."""
+    """Return the plan change requests that name the version's entry and were not withdrawn, newest first."""
     named = Q(members__icontains=f'"{timeline_of(version).key(version)}')
     return plan_changes().filter(named).exclude(status=Status.WITHDRAWN).order_by("-pk")
 
 
 def together(plan: Plan, *, calls_off: bool, is_duplicate: bool = False) -> list[Plan]:
-    """`plan`, and what else of its activities starts or ends on its day; for a call-off, what does as it does.
+    """Return `plan`, followed by the other plans of its activities that may be rescheduled or canceled with it.
 
-    An activity that was filed twice comes with the start of each of its entries, on whatever day.
+    These are the plans on the same date. For a cancellation (`calls_off`), starts go only with starts and ends with
+    ends, and companions on other dates count too. For an activity that was filed twice (`is_duplicate`), they are the
+    starts of all its entries, on any date.
     """
     activities = plan.timeline.activities(plan.version)
     others: list[Plan] = []
@@ -77,17 +82,17 @@ def together(plan: Plan, *, calls_off: bool, is_duplicate: bool = False) -> list
 
 
 def _is_filed_with(file: Plan, activity: Plan) -> bool:
-    """A file that was registered with an activity may start on a later day."""
+    """Return whether the plan `file` is the start of a file that was filed with `activity`, even on a later date."""
     return file.is_start and getattr(file.version, "filed_with", None) == activity.version
 
 
 def last_day_field(plan: Plan) -> str:
-    """Return the name under which the form asks for the plan's new last day."""
+    """Return the name of the form field for the plan's new last day."""
     return f"last_day-{plan.key}"
 
 
 def remarks(plans: Sequence[Plan], on: date | None) -> Iterator[str]:
-    """What no longer fits once they are moved to `on`, or called off."""
+    """Yield warnings about what would be inconsistent if the plans were moved to `on`, or canceled if it is None."""
     return (f"{one.title}：{words}" for one in plans for words in one.timeline.remarks(one, on))
 
 
@@ -103,11 +108,13 @@ def submit_plan_change(
     is_duplicate: bool = False,
     written: PartialDate | None = None,
 ) -> AbstractPlanChange:
-    """予定の変更の申請: move `plan` to `on`, or with None call it off; `chosen` are the keys of what goes with it.
+    """Submit a request to move `plan` to `on`, or to cancel it if `on` is None (予定の変更の申請).
 
-    `last_days` gives, by key, the new ends of sheets whose start moves. `is_duplicate` calls off the whole entry.
-    `written` is the month that begins with `on`, where no day is known.
-    Raises DomainError, and whatever its acceptance would today.
+    `chosen` are the keys of the other plans to include. `last_days` gives, by plan key, the new ends of records whose
+    start moves. `is_duplicate` cancels the whole entry. `written` is the month that begins with `on`, if no exact day
+    is known.
+
+    Raises DomainError, and whatever accepting the request today would raise.
     """
     timeline = plan.timeline
     today = timezone.localdate()
@@ -136,11 +143,11 @@ def submit_plan_change(
     for member in plans:
         waiting = of_entry(member.version).filter(status__in=HANDED_ON).first()
         if waiting and not _lapse_if_outdated(waiting, actor):
-            if (waiting.members, waiting.on, waiting.reason) == (change.members, on, reason):  # a second click
+            if (waiting.members, waiting.on, waiting.reason) == (change.members, on, reason):  # a double click
                 return waiting
             raise DomainError(f"{waiting}の申請が手続中です。先に、その申請を取り下げてください。")
     change.due_on = max(today, min(plan.day - timedelta(days=1), on or plan.day))
-    with transaction.atomic():  # on trial, so that nobody approves what cannot be accepted
+    with transaction.atomic():  # a dry run, so that nobody approves what cannot be accepted
         _apply(change, plan.day, on, WriteContext(actor, _action(change), reason))
         transaction.set_rollback(True)
     to_head = goes_to_head(actor, has_records=any(one.timeline.names_last_day for one in plans))
@@ -157,7 +164,10 @@ def submit_plan_change(
 def approve_plan_change(
     change: AbstractPlanChange, *, actor: Actor, on_paper: PaperApproval | None = None
 ) -> AbstractPlanChange:
-    """課長承認: on to the office. Raises PlanGone, PaperApprovalMissing."""
+    """Record the department head's approval (課長承認), which submits the request to the office.
+
+    Raises PlanGone or PaperApprovalMissing.
+    """
     change = lock_and_authorize(change, actor, action := "approve_plan_change")
     require_unchanged(change)
     return validate_and_save(
@@ -169,11 +179,14 @@ def approve_plan_change(
 def accept_plan_change(
     change: AbstractPlanChange, *, actor: Actor, on_paper: PaperApproval | None = None
 ) -> AbstractPlanChange:
-    """受理: all its members or none. Raises PlanGone, DomainError, ValidationError, PaperApprovalMissing."""
+    """Accept the request (受理), and reschedule or cancel its plans: all or none.
+
+    Raises PlanGone, DomainError, ValidationError or PaperApprovalMissing.
+    """
     _lock_entries(map(version_for, change.members))
     change = lock_and_authorize(change, actor, action := "accept_plan_change")
     require_unchanged(change)
-    # It is stored first, because a transfer that its writes complete would otherwise let it lapse.
+    # Save the status first, or else a transfer that these writes complete would make the request lapse.
     validate_and_save(
         change, with_paper_approval(change, WriteContext(actor, action, ""), on_paper), status=Status.REGISTERED
     )
@@ -183,14 +196,20 @@ def accept_plan_change(
 
 @transaction.atomic
 def withdraw_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
-    """差戻し・取下げ: it ends without effect. It has nothing to edit, so it is asked for again."""
+    """Close the request without effect, for both a return (差戻し) and a withdrawal (取下げ).
+
+    A request cannot be edited, so the department submits a new one if needed.
+    """
     change = lock_and_authorize(change, actor, action := "withdraw_plan_change")
     return validate_and_save(change, WriteContext(actor, action, reason), status=Status.WITHDRAWN, return_reason=reason)
 
 
 @transaction.atomic
 def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
-    """受理の取消し: its members have their day again, while that is still to come. Raises DomainError."""
+    """Undo the acceptance of the request (受理の取消し), restoring the original dates of its plans.
+
+    Raises DomainError if the old or the new date has come, or if the request canceled a start or a change.
+    """
     _lock_entries(map(version_for, change.members))
     change = lock_and_authorize(change, actor, action := "undo_plan_change")
     write = WriteContext(actor, action, reason)
@@ -209,7 +228,10 @@ def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -
 
 
 def lapse_outdated(write: WriteContext, **kwargs: object) -> None:
-    """End the requests that a transfer or a reorganization has overtaken, which the new owner could not even see."""
+    """Withdraw the pending plan change requests that are outdated, as after a transfer or a reorganization.
+
+    The entry's new owner could not even see them.
+    """
     for change in plan_changes().filter(status__in=HANDED_ON).order_by("pk"):
         _lapse_if_outdated(change, write.actor)
 
@@ -232,7 +254,10 @@ def _lapse_if_outdated(change: AbstractPlanChange, actor: Actor) -> bool:
 
 
 def _lock_entries(versions: Iterable[Version]) -> None:
-    """Every writer locks activities, then files, then proposals with their sheets, and a request last."""
+    """Lock the versions' entries in the order that every writer uses.
+
+    That is activities, then files, then proposals with their records. A plan change request is locked last.
+    """
     entries = [(timeline_of(version), version) for version in versions]
     activities = [pk for timeline, version in entries for pk in timeline.activities_to_lock(version)]
     TIMELINES["activity"].lock_entries(activities)
@@ -250,7 +275,10 @@ def _title(plan: Plan, on: date | None, is_duplicate: bool) -> str:
 
 
 def _with_last_days(plans: Sequence[Plan], on: date, typed: Mapping[str, date | None]) -> list[Plan]:
-    """Raise ValidationError for each sheet that would end before its new start."""
+    """Return the plans with the new last days that were entered in `typed`, by plan key.
+
+    Raises ValidationError for each record that would end before its new start `on`.
+    """
     found = []
     errors = {}
     for plan in plans:
@@ -269,7 +297,7 @@ def _with_last_days(plans: Sequence[Plan], on: date, typed: Mapping[str, date | 
 
 
 def _action(change: AbstractPlanChange) -> str:
-    """Return what the trail of its entries calls its acceptance today."""
+    """Return the action code that the entries' audit trail gets if the request is accepted today."""
     if change.is_duplicate:
         return STRIKE_DUPLICATE
     if change.on:
@@ -282,7 +310,7 @@ def _action(change: AbstractPlanChange) -> str:
 def _apply(change: AbstractPlanChange, day: date, on: date | None, write: WriteContext) -> None:
     plans = plans_of(change, day)
     loses_activity = any(plan.timeline.rank == 0 and plan.is_start and not plan.version.replaces_id for plan in plans)
-    # Each write leaves a register that holds: what is put off first is what depends on the others, or follows them.
+    # Order the writes so that each leaves the registers consistent: when postponing or canceling, dependents go first.
     order = sorted(plans, key=lambda plan: (plan.is_end, -plan.timeline.rank))
     for plan in reversed(order) if on and on < day else order:
         plan.version.refresh_from_db()
@@ -304,7 +332,10 @@ def _apply(change: AbstractPlanChange, day: date, on: date | None, write: WriteC
 
 
 def _is_only_plan(plan: Plan) -> bool:
-    """A sheet that was changed from its first day has two versions, but one start."""
+    """Return whether `plan` is its entry's only start, change or end.
+
+    A record that was changed from its first day has two versions, but one start.
+    """
     return list(plan.timeline.plans(plan.timeline.versions(plan.version), date.min)) == [plan]
 
 

@@ -1,4 +1,4 @@
-"""予定の変更: the form that asks for it, and the pages of its steps."""
+"""The form that requests a plan change (予定の変更), and the pages that approve, accept, withdraw and undo it."""
 
 from datetime import date
 from functools import cached_property
@@ -37,7 +37,7 @@ def _names_month(day: PartialDate) -> None:
 
 
 class PlanChangeForm(StepForm):
-    """The new day, unless the plan is called off, and which of the `others` go with it."""
+    """The form for a plan change: the new date (unless canceling), which of the `others` to include, and the reason."""
 
     on = day_field("変更後の日")
     chosen = forms.MultipleChoiceField(
@@ -54,7 +54,7 @@ class PlanChangeForm(StepForm):
         calls_off: bool,
         is_duplicate: bool = False,
     ) -> None:
-        # What belongs to an activity goes with it; the activity follows one of its parts only where that is ticked.
+        # An activity's parts are preselected with it. For a part, only its companions are, and not the activity.
         ticked = others if plan.timeline.rank == 0 else plan.timeline.companions(plan)
         super().__init__(data, initial={"chosen": [one.key for one in ticked]})
         self.plan, self.fields["chosen"].choices = plan, [(one.key, one.title) for one in others]  # type: ignore[attr-defined]
@@ -111,9 +111,10 @@ class PlanChangeForm(StepForm):
 
 
 class SubmitView(ServiceFormView):
-    """`what` is "start" or "end" for a day that moves, and "cancel" or "continue" for one that is called off.
+    """The page that requests a plan change.
 
-    With "duplicate" the whole entry is struck out.
+    The URL's `what` is "start" or "end" to move that date, "cancel" to cancel a start, "continue" to cancel an end, or
+    "duplicate" to strike out the whole entry.
     """
 
     form_class, service, template_name = PlanChangeForm, services.submit_plan_change, "registry/submit_plan_change.html"
@@ -121,7 +122,7 @@ class SubmitView(ServiceFormView):
     submit_label = "申請"
 
     def dispatch(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
-        """An old link to a plan that was superseded or called off leads to its entry."""
+        """Redirect to the entry's page, with a warning, if the link names a plan that was superseded or canceled."""
         try:
             return super().dispatch(request, *args, **kwargs)
         except plan_references.PlanGone:
@@ -155,7 +156,7 @@ class SubmitView(ServiceFormView):
 
     @cached_property
     def together(self) -> dict[Plan, bool]:
-        """The others of its day, each with whether the user may change it."""
+        """A dict from each other plan that could be changed along with this one to whether the user may change it."""
         plans = services.together(self.plan, calls_off=self.calls_off, is_duplicate=self.is_duplicate)[1:]
         return {one: rules.may_on(self.user, services.SUBMIT, one.version) for one in plans}
 
@@ -179,7 +180,7 @@ class SubmitView(ServiceFormView):
         return "" if rules.may(self.user, "accept_plan_change") else handed_on_message(self.user, result)
 
     def get_next_url(self, result: AbstractPlanChange) -> str:
-        """The office would wait for its own acceptance."""
+        """Return the URL of the acceptance page if the user may accept the request, or else of the request's page."""
         route = "accept_plan_change" if rules.may_on(self.user, "accept_plan_change", result) else "view_planchange"
         return reverse(route, args=[result.pk])
 
@@ -208,13 +209,13 @@ def _new_last_day(member: plan_references.Member) -> date | None:
 
 @require_safe
 def view_planchange(request: SignedInRequest, pk: int) -> HttpResponse:
-    """With the steps that are open."""
+    """Show a plan change request, with the steps that the user can take."""
     change = rules.find(plan_changes(), request.user, "view_planchange", pk=pk)
     return render(request, "registry/view_planchange.html", _context(change))
 
 
 class StepView(ServiceFormView):
-    """A step of a request, under what it asks for."""
+    """Base view for a step of a plan change request, with the form below a summary of the request."""
 
     queryset = plan_changes()
     template_name = "registry/plan_change.html"

@@ -6,7 +6,7 @@ from nerima_core.history.versions import VersionModel
 
 
 class RegisterVersion(VersionModel):
-    """A version that takes the steps of the procedure. A subclass declares the fields that are annotated here."""
+    """Abstract model for a version of an activity or a file. A subclass declares the fields that are annotated here."""
 
     status: models.CharField
     replaces_id: int | None

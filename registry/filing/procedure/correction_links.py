@@ -1,4 +1,4 @@
-"""The links to corrections and undos on the page of a business or a file."""
+"""The links to corrections and undos on the page of an activity or a file."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -13,10 +13,13 @@ from registry.filing.procedure.version_writes import Status
 
 
 def corrections(register: Register, user: User, shown: Any, registered: Sequence[Any]) -> list[tuple[str, str]]:
-    """(label, URL) for the version that is shown and for the newest; `registered` is newest first. No query."""
+    """Return (label, URL) for each correction and undo that `user` may make to the `shown` and the newest version.
+
+    `registered` are the entry's registered versions, newest first. Runs no query.
+    """
     if not registered:
         return []
-    if shown not in registered:  # a change under way, which is edited and not corrected
+    if shown not in registered:  # an undecided change is edited, not corrected
         shown = next((version for version in registered if version.pk == shown.replaces_id), registered[0])
     own = [version for version in registered if not version.moved]
     meant = dict.fromkeys([next((one for one in own if one.valid_from <= shown.valid_from), own[0]), own[0]])
@@ -43,7 +46,10 @@ def corrections(register: Register, user: User, shown: Any, registered: Sequence
 
 
 def undo_of_withdrawal(register: Register, user: User, versions: Sequence[Any]) -> list[tuple[str, str]]:
-    """(label, URL) for the newest withdrawal that nothing has overtaken; `versions` as on a page, newest first."""
+    """Return a list with the (label, URL) that undoes the entry's newest withdrawal, or `[]` if `user` can undo none.
+
+    A withdrawal that a later change has overtaken does not count. `versions` are those of `in_sight`, newest first.
+    """
     newest = next((one for one in versions if one.status == Status.REGISTERED), None)
     if versions[0].under_way or (newest and register.abolition(newest)[0]):
         return []
@@ -53,6 +59,7 @@ def undo_of_withdrawal(register: Register, user: User, versions: Sequence[Any]) 
     version = next((one for one in withdrawn if one.replaces_id == (newest and newest.pk)), None)
     if version is None or not rules.may_on(user, register.undo_withdrawal, version):
         return []
-    if version.history.latest("history_id").action != register.withdraw:  # called off, which is final
+    # it was canceled by a plan change, which is final
+    if version.history.latest("history_id").action != register.withdraw:
         return []
     return [(f"{'変更の' if newest else ''}取下げを取消し", reverse(register.undo_withdrawal, args=[version.pk]))]

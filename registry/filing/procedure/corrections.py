@@ -1,4 +1,4 @@
-"""訂正と取消し of what is registered. Each service takes a version of an activity or of a file."""
+"""Corrects (訂正) and undoes (取消し) registrations. Each service takes a version of an activity or of a file."""
 
 from collections.abc import Iterator, Mapping
 from datetime import date
@@ -29,10 +29,10 @@ _UNCHANGED = "登録されている内容と同じです。訂正する箇所を
 def correct(
     register: Register, version: Any, write: WriteContext, *, values: Mapping[str, Any], lock: int, parts: Any = None
 ) -> Any:
-    """誤記の訂正: the version itself says other words, as of its own day. `parts` None leaves these as they are.
+    """Correct a mistake in a registered version in place, effective from its own start date (誤記の訂正).
 
-    Versions that copied a wrong value and still hold it get the right one. Raises StaleEdit, DomainError,
-    ValidationError.
+    Versions that copied a wrong value and still have it are corrected too. `parts` are the version's rows in another
+    table; None leaves them unchanged. Raises StaleEdit, DomainError or ValidationError.
     """
     version = register.locked(version, write)
     version.check_lock(lock)
@@ -54,7 +54,7 @@ def correct(
                 copy.lock += 1
                 register.say(copy, {name: right[name] for name in wrong}, write)
                 side_effects.report(version_name(copy))
-    if "name" in right:  # other departments know it by its name
+    if "name" in right:  # notify other departments too, because they know the entry by its name
         words = f"の誤記が訂正されました。訂正前の名称は「{before['name']}」です。"
         register.notify(version, words, write.actor, register.concerned(version, date.max))
     else:
@@ -64,9 +64,10 @@ def correct(
 
 @transaction.atomic
 def correct_day(version: Version, *, on: date, reason: str, actor: Actor, registered_on: date | None = None) -> Version:
-    """効力発生日の訂正: the version starts on `on`, and what it replaces ends then.
+    """Correct the version's effective date to `on` (効力発生日の訂正). The version that it replaces then ends on `on`.
 
-    Without `registered_on`, a 登録年月日 that equalled the wrong day follows. Raises DomainError, ValidationError.
+    Without `registered_on`, a registration date (登録年月日) that equaled the wrong date is corrected too. Raises
+    DomainError or ValidationError.
     """
     register = register_of(version)
     write = WriteContext(actor, register.correct_day, reason)
@@ -80,14 +81,14 @@ def correct_day(version: Version, *, on: date, reason: str, actor: Actor, regist
         raise DomainError(_UNCHANGED)
     register.set_start(version, on, registered_on, write)
     is_renaming = version.replaces is not None and version.replaces.name != version.name
-    told = register.concerned(version, date.max) if is_renaming else ()  # they were told of the wrong day
+    told = register.concerned(version, date.max) if is_renaming else ()  # they were notified of the wrong date
     register.notify(version, f"の日付が訂正されました（効力発生日：{format_date(on)}）。", write.actor, told)
     version.refresh_from_db()
     return version
 
 
 def registration_effects(register: Register, version: Any) -> list[Effect]:
-    """What undoing the registration of `version` would do, or what stands in its way."""
+    """Return the effects of undoing the registration of `version`, or the obstacles that prevent it."""
     if version.moved:
         return [Effect(_BY_MOVE)]
     copies, newer = register.since_accepted(version)
@@ -108,7 +109,7 @@ def registration_effects(register: Register, version: Any) -> list[Effect]:
 
 @transaction.atomic
 def undo_registration(version: Version, *, reason: str, actor: Actor) -> Version:
-    """登録の取消し: the version is submitted again, to be registered, returned or withdrawn. Raises BuiltUpon."""
+    """Undo the version's registration (登録の取消し), which makes it submitted again. Raises UndoBlocked."""
     register = register_of(version)
     write = WriteContext(actor, register.undo_registration, reason)
     version = register.locked(version, write)
@@ -118,10 +119,10 @@ def undo_registration(version: Version, *, reason: str, actor: Actor) -> Version
 
 
 def call_off_registration(register: Register, version: Any, write: WriteContext) -> None:
-    """Withdraw a start or a change that does not take place. Raises BuiltUpon."""
+    """Withdraw the registered version of a start or a change that does not take place. Raises UndoBlocked."""
     if version.replaces_id is None:
         register.unpublish(version, write)
-        if version.supersedes_id:  # the wording that it replaced must not begin in its place
+        if version.supersedes_id:  # the version that it superseded must not take effect in its place
             validate_and_save(version, write, supersedes=None)
     undo_effects.apply(registration_effects(register, version), write)
     version.refresh_from_db()
@@ -129,7 +130,7 @@ def call_off_registration(register: Register, version: Any, write: WriteContext)
 
 
 def strike_out(register: Register, version: Any, write: WriteContext) -> None:
-    """Withdraw a whole entry, with its changes and its abolition. Raises BuiltUpon."""
+    """Withdraw a whole entry, with its changes and its abolition. Raises UndoBlocked."""
     last = register.last(version)
     if register.abolition(last)[0]:
         register.set_abolition(last, None, "", write)
@@ -144,7 +145,10 @@ def strike_out(register: Register, version: Any, write: WriteContext) -> None:
 
 @transaction.atomic
 def correct_abolition(version: Version, *, on: date, abolition_reason: str, reason: str, actor: Actor) -> Version:
-    """廃止の訂正: its day and its reason. Raises BuiltUpon, DomainError, ValidationError."""
+    """Correct the date and the reason of the entry's abolition (廃止の訂正), and return its last version.
+
+    Raises UndoBlocked, DomainError or ValidationError.
+    """
     register = register_of(version)
     write = WriteContext(actor, register.correct_abolition, reason)
     last = register.last(register.locked(version, write))
@@ -161,7 +165,10 @@ def correct_abolition(version: Version, *, on: date, abolition_reason: str, reas
 
 
 def abolition_effects(register: Register, version: Any, *, alone: bool = False) -> list[Effect]:
-    """What undoing the 廃止 would do, or what stands in its way; `alone`: without what was done because of it."""
+    """Return the effects of undoing the entry's abolition (廃止), or the obstacles that prevent it.
+
+    With `alone`, what was done elsewhere because of the abolition is not undone.
+    """
     last = register.last(version)
     on = register.abolition(last)[0]
     if on is None:
@@ -174,7 +181,10 @@ def abolition_effects(register: Register, version: Any, *, alone: bool = False) 
 
 @transaction.atomic
 def undo_abolition(version: Version, *, reason: str, actor: Actor, alone: bool = False) -> Version:
-    """廃止の取消し: in force again without a gap. Answers the last version. Raises BuiltUpon."""
+    """Undo the entry's abolition (廃止の取消し), so that it is in force without a gap, and return its last version.
+
+    Raises UndoBlocked.
+    """
     register = register_of(version)
     write = WriteContext(actor, register.undo_abolition, reason)
     version = register.locked(version, write)
@@ -186,7 +196,7 @@ def undo_abolition(version: Version, *, reason: str, actor: Actor, alone: bool =
 
 
 def drop_move(move: Any, write: WriteContext) -> None:
-    """A version that changed only the 所管課 never was: the one before it lasts as long as it did."""
+    """Withdraw a version that changed only the department, and extend the previous version over its period."""
     move.refresh_from_db()
     give_way(move, move.replaces, write)
 
@@ -199,7 +209,7 @@ def _unregister(register: Register, version: Any, moves: list[Any], copies: list
         copy.refresh_from_db()
         give_way(copy, copy.supersedes, write)
     version.refresh_from_db()
-    # A merged copy stands for the change that it superseded, which therefore does not return.
+    # A merged copy represents the change that it superseded, so that change is not restored.
     heir = version.replaces if version.pk in register.copies(version) else version.supersedes or version.replaces
     version.registered_on, version.is_migrated, version.supersedes = None, False, None
     if heir is None:
@@ -213,7 +223,7 @@ def _unregister(register: Register, version: Any, moves: list[Any], copies: list
 
 
 def _origins(version: Any) -> Iterator[Any]:
-    """The versions whose words `version` took over when only the 所管課 changed, newest first."""
+    """Yield the versions whose text `version` inherited when only the department changed, newest first."""
     while version.moved:
         version = version.replaces
         yield version

@@ -1,4 +1,4 @@
-"""What the page of an activity and the page of a file show alike."""
+"""The data and buttons that an activity's page and a file's page have in common."""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date
@@ -24,17 +24,17 @@ from registry.filing.timeline import Version
 
 
 class Button(NamedTuple):
-    """A step that is open to this person now."""
+    """A button for a step that the user can take on an entry."""
 
     label: str
     look: str = "btn-n"
     icon: str = "pen"
     url: str = ""
-    route: str = ""  # where it is not the action's own
+    route: str = ""  # the URL name, if it differs from the action's code
 
 
 def buttons_to(pk: int, steps: Mapping[str, Button], allowed: Collection[str]) -> list[Button]:
-    """Those of `steps`, by action, that are `allowed`, each leading to its page for the row `pk`."""
+    """Return the buttons in `steps` whose action is `allowed`, each with the URL of its page for the row `pk`."""
     return [
         button._replace(url=reverse(button.route or action, args=[pk]))
         for action, button in steps.items()
@@ -43,9 +43,10 @@ def buttons_to(pk: int, steps: Mapping[str, Button], allowed: Collection[str]) -
 
 
 def in_sight(versions: QuerySet, user: User) -> QuerySet:
-    """Those of one entry's `versions` that `user` may see, newest first, those under way before all.
+    """Return the versions of one entry that `user` may see, newest first, with those that have no start date on top.
 
-    Each knows whether one is `under_way`, seen or not, and whether it `has_comments` that were kept.
+    Each is annotated with `under_way`, whether the entry has an undecided version, visible or not, and `has_comments`,
+    whether it has comments that were kept for reference.
     """
     rows = versions.annotate(under_way=Exists(versions.filter(status__in=UNDECIDED)))
     rows = rows.annotate(has_comments=Exists(versions.filter(pk=OuterRef("pk"), comments__state=CommentState.KEPT)))
@@ -54,7 +55,7 @@ def in_sight(versions: QuerySet, user: User) -> QuerySet:
 
 
 def _kept_comments(user: User, versions: Sequence[Any], shown: Version) -> list[Comment]:
-    """Return those on the version that is shown and on later filings, such as a change whose day is still to come."""
+    """Return the comments kept for reference on the `shown` version and on later filings, such as a future change."""
     return [
         comment
         for version in versions
@@ -64,14 +65,15 @@ def _kept_comments(user: User, versions: Sequence[Any], shown: Version) -> list[
 
 
 class EntryPage:
-    """An entry on a day: `shown` is the version in force then, else the next, else the last, else the draft.
+    """The content of an activity's or a file's page as of `day`.
 
-    The `query` may name the version under way as `version`, and ask for marks by `changes`.
-    `pending` is the version under way, and `undecided` the same where it is a change. The buttons are those of today.
+    `shown` is the version in force then, else the next, else the last, else the draft. In `query`, `version` may select
+    the undecided version, and `changes` switches the change marks on.
+    `pending` is the undecided version, and `undecided` is the same if it is a change. The buttons are those of today.
     """
 
     register: ClassVar[Register]
-    editors: ClassVar[Mapping[str, Button]]  # by action
+    editors: ClassVar[Mapping[str, Button]]  # the edit buttons, by action code
     compare: ClassVar[Callable[[Version, Version], list[Difference]]]
 
     def __init__(self, user: User, versions: Sequence[Version], day: date, today: date, query: QueryDict) -> None:
@@ -81,7 +83,7 @@ class EntryPage:
         self.needs_return = is_submitted and not rules.may(user, register.register)
         self.registered = registered = [one for one in versions if one.status == ActivityStatus.REGISTERED]
         in_force = next((one for one in registered if one.in_force(day)), None)
-        # A first draft that was withdrawn stays to be read by those who saw it.
+        # A first draft that was withdrawn stays readable for those who could see it.
         first = next((version for version in versions if version.replaces_id is None), versions[0])
         asked = pending if pending and str(pending.pk) == query.get("version") and not pending.ends_on else None
         coming = [version for version in registered if version.valid_from and version.valid_from > day]
@@ -109,7 +111,7 @@ class EntryPage:
         ]
 
     def context(self, request: HttpRequest, asked: AsOf) -> dict[str, object]:
-        """Return what registry/entries/filed.html shows."""
+        """Return the template context for registry/entries/filed.html."""
         return {
             "page": self,
             "entry": self.entry,
@@ -126,7 +128,10 @@ class EntryPage:
 
     @property
     def steps(self) -> dict[str, Button]:
-        """By action, those of the pending version. A request for 廃止 has no words to edit."""
+        """The buttons for the pending version's steps, by action code.
+
+        A request for abolition (廃止) has no edit buttons.
+        """
         if self.pending is None:
             return {}
         is_returned = self.pending.return_reason and not self.pending.ends_on
@@ -144,7 +149,7 @@ class EntryPage:
 
 
 def _submit_label() -> str:
-    """An only officer hands nothing to their own office."""
+    """Return the submit button's label, which does not say "submit" where a single officer does everything."""
     town = municipality.last_read()
     if town.has_one_officer:
         return "内容を確定"

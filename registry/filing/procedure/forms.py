@@ -1,4 +1,4 @@
-"""The forms of the steps that both registers have."""
+"""The forms for the filing steps that activities and files share."""
 
 from datetime import date
 from typing import Any
@@ -14,12 +14,12 @@ from registry.filing.procedure.transitions import register_of
 
 
 def day_field(label: str, help_text: str = "例：R4.4.1", *, required: bool = True) -> WholeDateField:
-    """A day, with the echo of what was understood."""
+    """Return a date field that shows the user how the input was interpreted."""
     return WholeDateField(label=label, required=required, widget=forms.TextInput(attrs=ECHO), help_text=help_text)
 
 
 def answer_field(label: str, choices: list[tuple[str, str]], help_text: str = "") -> forms.TypedChoiceField:
-    """Two answers and 未記入."""
+    """Return an optional yes/no radio field with `choices` and "not filled in" (未記入), which cleans to None."""
     return forms.TypedChoiceField(
         label=label,
         choices=[("", "未記入"), *choices],
@@ -32,13 +32,13 @@ def answer_field(label: str, choices: list[tuple[str, str]], help_text: str = ""
 
 
 class ReasonForm(StepForm):
-    """A step that needs a reason."""
+    """The form for a step that needs only a reason."""
 
     reason = forms.CharField(label="理由", widget=textarea_widget(4))
 
 
 class DatedForm(StepForm):
-    """A step from the day `on`, which must lie in the days that the entry of `version` has left."""
+    """Base form for a step that takes effect on the date `on`, which must be within the remaining life of the entry."""
 
     is_end = False
 
@@ -47,7 +47,7 @@ class DatedForm(StepForm):
         self.version = version
 
     def clean_on(self) -> date:
-        """Refused beside the field."""
+        """Raise ValidationError if the entry cannot be changed or ended on the date `on`."""
         day: date = self.cleaned_data["on"]
         version, is_end = self.version, self.is_end or bool(self.version.ends_on)
         is_new = not (version.replaces_id or version.valid_from)
@@ -57,13 +57,13 @@ class DatedForm(StepForm):
 
 
 class AbolitionForm(DatedForm, ReasonForm):
-    """廃止: from which day, and why. Each register names the day in its own words."""
+    """The form for an abolition (廃止): its date and its reason. Each register's subclass declares the date field."""
 
     is_end, field_order = True, ["on", "reason"]
 
 
 def add_start(form: Any, version: Any) -> None:
-    """The form of a change asks from when."""
+    """Add the field `starts_on`, the date on which a change takes effect, to `form` if it is the form of a change."""
     is_change = version.replaces_id if version.valid_from is None else "lock" not in form.fields
     if is_change:
         words = "例：R9.4.1。この日から、変更後の内容になります。空欄の場合は、登録の日からです。"
@@ -75,12 +75,12 @@ def add_start(form: Any, version: Any) -> None:
 
 
 def correction_reason() -> forms.CharField:
-    """Why what was registered is corrected."""
+    """Return the form field for the reason of a correction."""
     return forms.CharField(label="訂正の理由", widget=textarea_widget(2), validators=[reason_text])
 
 
 class CorrectDayForm(StepForm):
-    """効力発生日の訂正."""
+    """The form that corrects a version's effective date (効力発生日の訂正)."""
 
     on = day_field("正しい効力発生日")
     registered_on = day_field(
@@ -90,12 +90,12 @@ class CorrectDayForm(StepForm):
 
     @staticmethod
     def of(version: Any) -> dict[str, Any]:
-        """What is registered."""
+        """Return the form's initial data: the version's registered effective date."""
         return {"on": version.valid_from}
 
 
 class CorrectAbolitionForm(StepForm):
-    """廃止の訂正."""
+    """The form that corrects the date and the reason of an abolition (廃止の訂正)."""
 
     on = day_field("正しい廃止の日（この日から廃止）", "例：R5.4.1。この日から効力を失います。")
     abolition_reason = forms.CharField(label="廃止の理由", widget=textarea_widget(2))
@@ -103,13 +103,13 @@ class CorrectAbolitionForm(StepForm):
 
 
 class UndoForm(StepForm):
-    """取消し."""
+    """The form for the reason of an undo (取消し)."""
 
     reason = forms.CharField(label="取消しの理由", widget=textarea_widget(3), validators=[reason_text])
 
 
 class UndoAbolitionForm(UndoForm):
-    """廃止の取消し."""
+    """The form that undoes an abolition (廃止の取消し), optionally without its side effects."""
 
     alone = forms.BooleanField(
         label="廃止のみを取り消す",

@@ -1,4 +1,6 @@
-"""What an undo leaves: the writes since its step that still hold, on its rows and on those that refer to them."""
+"""Finds the writes that an undo will not reverse: those made after its step, to its rows or to rows that
+refer to them.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
@@ -17,12 +19,12 @@ from nerima_core.organization.models import User
 
 Key = tuple[type[Model], int]
 _GONE = ("is_struck", "is_removed")
-# What stands before the key in the routes of a model's undos.
+# For each model, the URL argument that precedes the primary key in its undo routes.
 ROUTE_PREFIXES: dict[type[Model], object] = {}
 
 
 class HistoryRow(Protocol):
-    """A history row."""
+    """The attributes that this module reads from a row of the audit trail."""
 
     action: str
     request_id: str
@@ -32,12 +34,12 @@ class HistoryRow(Protocol):
 
 @dataclass(frozen=True)
 class Scope:
-    """Where to look.
+    """The rows and actions to search for writes that an undo will not reverse.
 
     own         the rows of the step; the undo restores the fields that the step wrote there
-    near        other rows that may have followed it
-    restored    rows that the undo deals with as a whole
-    also_steps  actions that count as the step, besides those whose `reverse` the undo is
+    near        other rows that may have been changed because of the step
+    restored    rows that the undo restores as a whole
+    also_steps  actions that count as the step, besides those whose `reverse` is the undo
     takes_back  later actions that the undo reverses too
     ended_on    a version that was ended on this day ended with the step, even if that was entered first
     """
@@ -52,16 +54,23 @@ class Scope:
 
 @dataclass
 class Remainder:
-    """A page's row. `writes`: by action, its history row, the fields that it filled and the URL of its undo."""
+    """A row with later writes that an undo will leave in place, as listed on the undo's page.
+
+    `writes` maps each action to its history row, the labels of the fields that it wrote, and the URL of its own undo.
+    """
 
     title: str
     url: str
     writes: dict[str, tuple[HistoryRow, str, str]] = field(default_factory=dict)
-    outcome: str = ""  # what stays, where the writes do not say it
+    outcome: str = ""  # a sentence on what remains, where the writes do not show it
 
 
 def remainders(user: User, undo: str, scope: Scope) -> list[Remainder]:
-    """As far as `user` may see them. A row without a page is listed under the row that it belongs to."""
+    """Return the rows in `scope` with later writes that the action `undo` will not reverse, as far as `user` may see
+    them.
+
+    A row without a page of its own is listed under the row that it belongs to.
+    """
     steps = {*scope.also_steps, *(action for action, rule in rules.RULES.items() if rule.reverse == undo)}
     own = [one for trail in trails_of(scope.own).values() for one in trail if one.action in steps]
     if not own:
@@ -88,17 +97,17 @@ def remainders(user: User, undo: str, scope: Scope) -> list[Remainder]:
             continue
         if getattr(page, "is_end", False):  # an end is listed under the record that it ends
             page = getattr(page, "replaces")  # noqa: B009
-        # Where a change has ended a version, the change is listed.
+        # If a change has ended a version, list the change and not the end.
         is_changed = hasattr(row, "replaced_by") and row.replaced_by.filter(valid_from__isnull=False).exists()
         restores = {"valid_to"} if key in resumed or is_changed else set()
         for write, fields in _lasting(trail, is_later, steps if row in scope.own else (), restores):
             if _view(type(row)) or (write.action in rules.RULES and rules.may(user, write.action)):
                 title = f"{page._meta.verbose_name}：{page}"
-                # A change of state is undone on the proposal.
+                # A change of status is undone on the proposal.
                 undone = filter(None, [page, getattr(row, "proposal", None) if "status" in fields else None])
                 names = "、".join(fields.values()) if row in scope.own else ""
                 entry = found.setdefault(_url(page), Remainder(title, _url(page)))
-                entry.writes.pop(write.action, None)  # in the order of the end's steps
+                entry.writes.pop(write.action, None)  # reinsert, to keep the order in which the end's steps were taken
                 entry.writes[write.action] = write, names, _undo_url(user, write.action, undone)
                 if "valid_to" in fields and "valid_from" not in fields and (last := getattr(row, "last_day", None)):
                     entry.outcome = f"{format_date(last)}で終了したままになります。"
@@ -106,7 +115,10 @@ def remainders(user: User, undo: str, scope: Scope) -> list[Remainder]:
 
 
 def _visible(user: User, given: Iterable[Key]) -> dict[Key, Model]:
-    """Those rows and their dependants. Of tables without a permission of their own, only those of the same apps."""
+    """Return the `given` rows and the rows that depend on them, by key, as far as `user` may see them.
+
+    Models without a view permission of their own are included only if they are in the same apps as the given rows.
+    """
     keys: dict[type[Model], set[int]] = defaultdict(set)
     for model, pk in given:
         keys[model].add(pk)
@@ -127,12 +139,15 @@ def _lasting(
     steps: Collection[str],
     restores: set[str],
 ) -> Iterator[tuple[HistoryRow, dict[str, str]]]:
-    """The later writes whose changes still hold, each with the names and labels of these fields."""
+    """Yield each later write in a row's `trail` that is still in effect, with a dict of its fields'
+    names and labels.
+    """
     now = trail[-1] if trail else None
     is_gone = getattr(now, "status", "") == "withdrawn" or any(getattr(now, name, False) for name in _GONE)
     if now is None or (is_gone and is_later(None, trail[0])):
         return
-    last: dict[Field, tuple[object, HistoryRow]] = {}  # the value before the first later write, and the last of them
+    # by field: the value before the first later write, and the last such write
+    last: dict[Field, tuple[object, HistoryRow]] = {}
     for before, after in zip([None, *trail], trail, strict=False):
         for one in after.tracked_fields:
             if one.name in UNREAD_FIELDS or _value(before, one) == _value(after, one):
@@ -156,7 +171,7 @@ def _value(entry: HistoryRow | None, column: Field) -> object:
 
 
 def _undo_url(user: User, action: str, rows: Iterable[Model]) -> str:
-    """The page on which `user` can undo `action` on one of `rows`; empty for none."""
+    """Return the URL of the page on which `user` can undo `action` on one of `rows`, or "" if there is none."""
     undo = (rules.RULES[action].reverse if action in rules.RULES else "") or ""
     for row in rows if undo.startswith("undo_") else ():
         prefix = [ROUTE_PREFIXES[type(row)]] if type(row) in ROUTE_PREFIXES else []
@@ -180,7 +195,7 @@ def _targets(row: Model) -> list[Key]:
 
 
 def _identity(row: Model) -> Key | None:
-    """What it is a version of."""
+    """Return the key of the row that `row` is a version of, or None if it is not a version."""
     return next((key for key in _targets(row) if f"{key[0].__name__}Version" == type(row).__name__), None)
 
 
@@ -190,7 +205,7 @@ def _view(model: type[Model]) -> str:
 
 
 def _url(row: Model) -> str:
-    """Its page; empty for a row without one, or without a permission to see it."""
+    """Return the URL of the row's page, or "" if it has no page with a view permission."""
     if _view(type(row)) and hasattr(row, "get_absolute_url"):
         return str(row.get_absolute_url())
     identity = _identity(row)

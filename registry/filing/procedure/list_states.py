@@ -20,12 +20,15 @@ STATES = {
 
 
 def state_conditions(day: date, *, abolished: Q) -> dict[str, Q]:
-    """The versions that stand under each of `STATES` on `day`; `abolished` finds the last of an ended entry."""
+    """Return a filter for each of `STATES` that selects the versions in that state on `day`.
+
+    `abolished` must select the last version of an ended entry.
+    """
     registered = Q(status=ActivityStatus.REGISTERED)
     return {state: Q(status=state) for state in STATES} | {
         USUAL_STATE: registered & in_force_on(day),
         "coming": registered & Q(valid_from__gt=day),
         "abolished": registered & abolished,
-        # Nobody withdrew a granted request for 廃止, or the version of a move that did not come about.
+        # A granted request for abolition (廃止) and an undone move are stored as withdrawn, but nobody withdrew them.
         "withdrawn": Q(status=ActivityStatus.WITHDRAWN, moved=False, ends_on=None),
     }

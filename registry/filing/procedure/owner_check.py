@@ -1,4 +1,7 @@
-"""A filing moves with its activity, but the former department's approval does not bind the new one."""
+"""Checks that a filing still belongs to the department that submitted it.
+
+A filing moves with its activity, but the former department's approval does not bind the new one.
+"""
 
 from datetime import date
 
@@ -9,7 +12,7 @@ from nerima_core.organization.models.departments import successors_on
 
 
 class OwnerChanged(DomainError):
-    """The filing was transferred after its submission."""
+    """Raised when a filing was transferred to another department after its submission."""
 
     def __init__(self, former: Department, present: Department) -> None:
         super().__init__(

@@ -1,4 +1,4 @@
-"""What the shared steps, corrections and plans need to know of a register, and how its versions get their days."""
+"""The base class that describes a register to the shared steps, corrections and plans, and dates its versions."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
@@ -36,7 +36,7 @@ PARTS = "parts"
 
 
 def notify_departments(departments: Iterable[Department], text: str, url: str, actor: Actor) -> None:
-    """Tell their clerks and heads, each once, but not the actor."""
+    """Notify the clerks and heads of `departments`, each once, except the actor."""
     today = timezone.localdate()
     people = {
         user
@@ -49,11 +49,14 @@ def notify_departments(departments: Iterable[Department], text: str, url: str, a
 
 
 class Register(Timeline):
-    """台帳: a table of versions, and its actions. A version with `moved` changes only the 所管課."""
+    """Base class for the register (台帳) of activities or of files: its version model, action codes and operations.
+
+    A version with `moved` was not filed by anybody, but split off by a transfer, a reorganization or an entry update.
+    """
 
     parts_label: str
-    start_field: str  # in which a new entry says when it begins
-    page: str  # route of the identity's page
+    start_field: str  # the field that has a new entry's start date
+    page: str  # the URL name of an entry's page
     editable: Sequence[str]
     submit: str
     approve: str
@@ -95,25 +98,32 @@ class Register(Timeline):
         return [self.label(name) for name in empty_fields(version, self.required())]
 
     def say(self, version: Any, values: Content, write: WriteContext) -> None:
-        """Save some of `content`."""
+        """Write `values`, a subset of `content`, to the version in place, including its parts in another table."""
         self.fill(version, {name: value for name, value in values.items() if name != PARTS}, write)
         rewrite(version, write)
         if PARTS in values:
             self.set_parts(version, values[PARTS], write)
 
     def wanted_day(self, change: Any) -> date | None:
-        """Also of a new entry and of a 廃止."""
+        """Return the effective date that a change, a new entry or an abolition (廃止) asks for, or None."""
         day: date | None = change.starts_on if change.replaces_id else getattr(change, self.start_field).start
         return change.ends_on or day
 
     def filed_on(self, change: Any) -> date:
-        """The clerk's request counts, so a head's late approval does not outdate a filing."""
+        """Return the date of the version's latest submission if it awaits approval or registration, or else today.
+
+        The clerk's submission counts, so that a head's late approval does not outdate a filing.
+        """
         submissions = change.history.filter(action=self.submit).order_by("history_id")
         submission = submissions.last() if change.status in (Status.AWAITING_HEAD, Status.SUBMITTED) else None
         return timezone.localdate(submission.history_date if submission else None)
 
     def similar(self, new: Sequence[Any]) -> Iterator[Any]:
-        """Departments use the same names for their own work, so only those of one department are compared."""
+        """Yield the registered, unended entries of the `new` versions' departments whose names nearly match one of
+        theirs.
+
+        Other departments are not compared, because they use the same names for their own work.
+        """
         departments = [version.department_id for version in new]
         entries = self.model.objects.filter(status=Status.REGISTERED, department__in=departments)
         for entry in entries.exclude(valid_to__lte=timezone.localdate()).only("name", self.identity).order_by("pk"):
@@ -121,7 +131,7 @@ class Register(Timeline):
                 yield entry
 
     def day_fault(self, version: Any, on: date, *, is_end: bool = False) -> str:
-        """Why its entry cannot be changed from `on`, or end then; empty when it can."""
+        """Return why the version's entry cannot be changed from `on`, or with `is_end` ended then; "" if it can."""
         today = self.filed_on(version)
         line = lasting(self.line(version), today)
         first = [line[0], *(one for one in line if is_end and not one.moved)][-1].valid_from
@@ -134,7 +144,7 @@ class Register(Timeline):
         return "" if on == first > today and not is_end else too_early(on, first, today=today)
 
     def ask_for_day(self, draft: Any, on: date | None) -> None:
-        """Note on the draft of a change from when it shall hold. Raises ValidationError."""
+        """Set the date on which the draft of a change is to take effect, without saving. Raises ValidationError."""
         if draft.replaces_id and on != draft.starts_on:
             if on and (fault := self.day_fault(draft, on)):
                 raise ValidationError({"starts_on": f"「{draft.replaces.name}」：{fault}"})
@@ -143,7 +153,10 @@ class Register(Timeline):
     def enter(
         self, version: Any, write: WriteContext, *, on: date, registered_on: date | None, on_paper: PaperApproval | None
     ) -> Any:
-        """登録: in force from `on` until what is registered for a later day. Raises PaperApprovalMissing."""
+        """Register the version (登録), in force from `on` until the next registered version or the entry's end.
+
+        Raises PaperApprovalMissing, or ValidationError if the entry cannot be changed on that date.
+        """
         write = with_paper_approval(version, write, on_paper)
         version.registered_on = registered_on or on
         if version.replaces is None:
@@ -173,11 +186,14 @@ class Register(Timeline):
         return version
 
     def department_after(self, change: Any, base: Any) -> Department:
-        """Whose a change is once it follows `base`."""
+        """Return the department that `change` belongs to once it is registered on top of the version `base`."""
         return self.department(base)
 
     def supersede(self, version: Any, values: Content, write: WriteContext) -> None:
-        """Nobody has filed a version that only changes the 所管課, so that is rewritten."""
+        """Replace the registered version with a copy that has `values`.
+
+        A version that a move split off is rewritten in place instead, since nobody filed it.
+        """
         if not version.moved:
             columns = {one.attname: getattr(version, one.attname) for one in version._meta.concrete_fields}
             merged, values = (
@@ -189,7 +205,7 @@ class Register(Timeline):
         self.say(version, values, write)
 
     def moves_after(self, version: Any) -> Iterator[Any]:
-        """The versions that follow at once and change only the 所管課."""
+        """Yield the consecutive registered versions after `version` that were split off by moves, such as transfers."""
         while version := version.replaced_by.filter(status=Status.REGISTERED, moved=True).first():
             yield version
 
@@ -216,7 +232,10 @@ class Register(Timeline):
         return start if plan.is_start and plan.version.replaces_id is None and start.start == plan.day else None
 
     def set_start(self, version: Any, on: date, registered_on: date | None, write: WriteContext) -> None:
-        """The version starts on `on`, and what it replaces ends then. Raises ValidationError."""
+        """Move the version's start to `on`, and with it the end of the version that it replaces.
+
+        Raises ValidationError.
+        """
         old = version.valid_from
         self.before_new_start(version, on)
         if fault := _start_fault(version, on):
@@ -229,7 +248,7 @@ class Register(Timeline):
         self.realign(version, min(on, old), write)
 
     def set_end(self, last: Any, on: date | None, reason: str, write: WriteContext) -> None:
-        """Give its abolition another day, or none. Raises ValidationError."""
+        """Move the entry's abolition to `on`, or remove it if `on` is None. Raises ValidationError."""
         old = last.valid_to or date.max
         last = self.before_new_end(last, on, write) if on else last
         if on and (fault := too_early(on, last.valid_from, today=timezone.localdate())):
@@ -248,11 +267,14 @@ class Register(Timeline):
         self.set_end(last, day, ended.history.filter(abolished_on=day).latest("history_id").abolition_reason, write)
 
     def last(self, version: Any) -> Any:
-        """The registered version that no other follows."""
+        """Return the latest registered version of the entry that `version` belongs to."""
         return self.versions(version).filter(status=Status.REGISTERED).latest("valid_from")
 
     def last_before_end(self, request: Any, on: date, write: WriteContext) -> Any:
-        """Return the version that a request for 廃止 ends, less the moves that began while it waited."""
+        """Return the version that a request for abolition (廃止) ends on `on`.
+
+        Moves that took effect on or after `on` while the request was pending are withdrawn first.
+        """
         last = self.last(request)
         is_overtaken = last.moved and on <= last.valid_from and self.filed_on(request) < on <= timezone.localdate()
         if is_overtaken:
@@ -265,19 +287,25 @@ class Register(Timeline):
         lock_rows(self.versions(version))
 
     def locked(self, version: Any, write: WriteContext) -> Any:
-        """`version` as it is stored, with its identity and all its versions locked. Raises NotPermitted."""
+        """Lock the entry and all its versions, check the permission, and return `version` reloaded.
+
+        Raises NotPermitted.
+        """
         self.lock(version)
         version = self.model.objects.get(pk=version.pk)
         rules.require(write.actor, write.action, version)
         return version
 
     def notify(self, version: Any, words: str, actor: Actor, departments: Iterable[Department] = ()) -> None:
-        """Tell the clerks and heads of `departments`, else of the version's, but not the actor."""
+        """Notify the clerks and heads of `departments`, by default the version's own, except the actor.
+
+        The notice is the entry's name followed by `words`.
+        """
         text = about(named(self.noun, version), words)
         notify_departments(departments or [version.department], text, self.url(version), actor)
 
     def concerned(self, last: Any, on: date) -> list[Department]:
-        """The departments that a 廃止 from `on` concerns."""
+        """Return the departments that are affected by the entry's abolition (廃止) from `on`."""
         return [last.department]
 
     def dependent_rows(self, last: Version, on: date) -> list[Model]:
@@ -285,7 +313,7 @@ class Register(Timeline):
         return []
 
     def required(self) -> Sequence[str]:
-        """The fields that a submission needs today, and that a correction may not empty."""
+        """Return the names of the fields that a submission needs today, and that a correction may not empty."""
         raise NotImplementedError
 
     def enact(self, version: Any, **arguments: Any) -> Any:
@@ -293,59 +321,64 @@ class Register(Timeline):
         raise NotImplementedError
 
     def abolition_obstacle(self, activity: int, actor: Actor) -> str:
-        """What `follow_abolition` would refuse on any day; empty for nothing."""
+        """Return why `follow_abolition` would fail for this activity on any date, or "" if nothing prevents it."""
         return ""
 
     def follow_abolition(self, request: Any, actor: Actor) -> None:
-        """Draft what the 廃止 of a business, asked for by `request`, means for the rows of this register."""
+        """Draft the changes to this register's entries that the `request` to abolish an activity (廃止) calls for."""
 
     def publish(self, version: Any, actor: Actor) -> None:
-        """Record what the law asks of the public registers today, after `version` was registered."""
+        """Update the public registers as the law requires today, after `version` was registered."""
 
     def unpublish(self, version: Any, write: WriteContext) -> None:
-        """Take an entry that turns out not to have begun off the public registers."""
+        """Remove an entry that turns out never to have begun from the public registers."""
 
     def fill(self, version: Any, values: Mapping[str, Any], write: WriteContext) -> None:
-        """Set editable `values` and what follows from them, and validate; the version is not saved."""
+        """Set the editable `values` and any derived fields on the version, and validate it without saving."""
         for name, value in values.items():
             setattr(version, name, value)
         version.full_clean()
 
     def parts(self, version: Any) -> Any:
-        """What the version says in rows of another table, in a form that can be compared."""
+        """Return the version's content that is stored in rows of another table, in a form that can be compared."""
         raise NotImplementedError
 
     def set_parts(self, version: Any, parts: Any, write: WriteContext) -> None:
-        """Replace them."""
+        """Replace the version's rows in another table with `parts`, given in the form that the method
+        `parts` returns.
+        """
         raise NotImplementedError
 
     def abolition(self, last: Any) -> tuple[date | None, str]:
-        """The day and the reason of the 廃止."""
+        """Return the date and the reason of the entry's abolition (廃止). The date is None if it is not abolished."""
         raise NotImplementedError
 
     def set_abolition(self, last: Any, on: date | None, reason: str, write: WriteContext) -> None:
-        """End the last version on `on`, or never."""
+        """Store the entry's abolition, ending its last version on `on`. None removes the abolition."""
         raise NotImplementedError
 
     def check_corrected_day(self, version: Version, on: date) -> None:
-        """Refuse `on` as the right first day of `version`."""
+        """Raise ValidationError if `on` is not acceptable as the corrected start date of `version`."""
 
     def follow_corrected_end(self, last: Version, ended: date, write: WriteContext) -> Version:
-        """Catch up on what has happened since `ended`, a 廃止 that was wrong. Return the last version."""
+        """Apply what the entry missed since `ended`, the date of an abolition that was wrong.
+
+        Return its last version.
+        """
         raise NotImplementedError
 
     def before_new_start(self, version: Any, on: date) -> None:
-        """Refuse the new first day of `version`, or prepare the version for it in memory."""
+        """Validate the new start date `on` of `version`, or adjust the version for it without saving."""
 
     def before_new_end(self, last: Any, on: date, write: WriteContext) -> Any:
-        """The version that a 廃止 corrected to `on` ends."""
+        """Prepare the entry for an abolition (廃止) on the new date `on`, and return the version that will end then."""
         return last
 
     def hand_back(self, change: Any, write: WriteContext) -> None:
-        """A change is under way again: give it to the department that goes on with it."""
+        """Assign a change whose registration was undone to the department that continues with it."""
 
     def realign(self, version: Any, since: date, write: WriteContext) -> None:
-        """Periods have changed from `since` on: give these days their 所管課."""
+        """Give the entry's versions the right departments from `since` on, after their periods have changed."""
 
 
 def _start_fault(version: Any, on: date) -> str:

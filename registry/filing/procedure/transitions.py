@@ -1,4 +1,4 @@
-"""A business and the files that are filed with it take each step as one; a file may also go alone.
+"""The steps of a filing, which an activity and the files filed with it take together. A file may also go alone.
 
 Every function takes any part of a filing, and a step returns that part as it is stored.
 """
@@ -25,27 +25,33 @@ from registry.filing.sheets.comment_services import end_review, notify_of_commen
 from registry.filing.states import UNDECIDED
 from registry.filing.timeline import TIMELINES
 
-REGISTERS: dict[type, Register] = {}  # by model; each app enters its own while it starts
+REGISTERS: dict[type, Register] = {}  # by model; each app adds its own at startup
 
 
 def register_of(version: RegisterVersion) -> Register:
-    """The register that holds it."""
+    """Return the `Register` for the version's model."""
     return REGISTERS[type(version)]
 
 
 def action(version: RegisterVersion, step: str) -> str:
-    """The action and route of a step (submit, approve, send_back, withdraw, register) in the version's register."""
+    """Return the action code, which is also the URL name, of a step in the version's register.
+
+    `step` is "submit", "approve", "send_back", "withdraw" or "register".
+    """
     return str(getattr(register_of(version), step))
 
 
 def lead_of(version: RegisterVersion) -> RegisterVersion:
-    """The undecided version of the business that it is filed with, else itself."""
+    """Return the undecided activity version that `version` is filed with, or else `version` itself."""
     lead = getattr(version, "filed_with", None)
     return lead if lead is not None and lead.status in UNDECIDED else version
 
 
 def parts_of(version: RegisterVersion) -> list[Any]:
-    """The lead, then its undecided files. One that was drafted later may be a step behind."""
+    """Return the versions in the filing of `version`: the leading one, then the undecided files that are filed with it.
+
+    A file that was drafted later may be a step behind.
+    """
     lead = lead_of(version)
     companions = getattr(lead, "companions", None)
     if companions is None:
@@ -54,26 +60,36 @@ def parts_of(version: RegisterVersion) -> list[Any]:
 
 
 def ending_with(request: RegisterVersion, on: date | None = None) -> list[Any]:
-    """The 記録票 that end with the activity of a request for 廃止, from `on` or from the day that it asks for."""
+    """Return the records (記録票) that would end with the activity that `request` asks to abolish (廃止).
+
+    The date is `on`, by default the requested one. Returns `[]` for a file's version, or if there is no date.
+    """
     if not (hasattr(request, "activity") and (day := on or request.ends_on)):
         return []
     return [row for its in TIMELINES.values() for row in its.ending_with(request, day)]
 
 
 def page_of(version: RegisterVersion) -> str:
-    """The URL of its business or file."""
+    """Return the URL of the page of the version's activity or file."""
     return register_of(version).url(version)
 
 
 def landing_url(version: RegisterVersion) -> str:
-    """After a registration: the page of the only file, which shows its publication; else the version's own."""
+    """Return the URL to show after a registration.
+
+    If exactly one file was registered with the version, that is the file's page, which shows its publication. Otherwise
+    it is the page of the version's own entry.
+    """
     files = list(version.companions.filter(status=Status.REGISTERED)) if hasattr(version, "companions") else []
     return page_of(files[0] if len(files) == 1 else version)
 
 
 @transaction.atomic
 def submit[Version: RegisterVersion](version: Version, *, actor: Actor, to: Status = Status.SUBMITTED) -> Version:
-    """提出 of the drafts, which must satisfy today's rules. Raises NotPermitted, DomainError."""
+    """Submit the filing's drafts (提出), setting their status to `to`.
+
+    Raises NotPermitted, or DomainError if a field that is required today is empty.
+    """
     version, parts = _locked(version, actor, "submit")
     for part in _open_to(actor, "submit", parts, version):
         its = register_of(part)
@@ -85,14 +101,21 @@ def submit[Version: RegisterVersion](version: Version, *, actor: Actor, to: Stat
 
 
 def goes_to_head(actor: Actor, *, has_records: bool = False) -> bool:
-    """Whether the head must approve, as of every 記録票. The only officer names a 決裁 on paper instead."""
+    """Return whether the actor's filing needs the department head's approval.
+
+    It does if it includes records (記録票), or if the municipality has chosen so. An officer who works alone cites a
+    paper approval (決裁) instead.
+    """
     is_needed = has_records or municipality.last_read().head_approves_filings
     return is_needed and isinstance(actor, User) and not works_alone(actor)
 
 
 @transaction.atomic
 def hand_on[Version: RegisterVersion](version: Version, *, actor: Actor) -> Version:
-    """To the head where the municipality has chosen so, else to the office. What a head hands on is approved."""
+    """Submit the filing to the department head if that approval is needed, or else to the office.
+
+    If the actor may approve it, it is approved at once.
+    """
     to_head = goes_to_head(actor, has_records=bool(ending_with(lead_of(version))))
     version = submit(version, actor=actor, to=Status.AWAITING_HEAD if to_head else Status.SUBMITTED)
     return approve(version, actor=actor) if rules.may_on(actor, action(version, "approve"), version) else version
@@ -102,7 +125,10 @@ def hand_on[Version: RegisterVersion](version: Version, *, actor: Actor) -> Vers
 def approve[Version: RegisterVersion](
     version: Version, *, actor: Actor, on_paper: PaperApproval | None = None
 ) -> Version:
-    """課長承認: on to the office. Raises NotPermitted, PaperApprovalMissing."""
+    """Record the department head's approval (課長承認), which submits the filing to the office.
+
+    Raises NotPermitted or PaperApprovalMissing.
+    """
     version, parts = _locked(version, actor, "approve")
     note = note_of(actor, action(version, "approve"), version, on_paper)
     for part in _open_to(actor, "approve", parts, version):
@@ -120,7 +146,10 @@ def _keep_comments(version: RegisterVersion, write: WriteContext) -> None:
 
 @transaction.atomic
 def send_back[Version: RegisterVersion](version: Version, *, reason: str, actor: Actor) -> Version:
-    """差戻し, by the head or the office: drafts again. Not validated: what is wrong may be the very reason."""
+    """Return the filing to its department (差戻し), making its parts drafts again. The head or the office does this.
+
+    The parts are not validated, because invalid data may be the very reason for the return.
+    """
     version, parts = _locked(version, actor, "send_back")
     for part in (one for one in parts if one.status != Status.DRAFT):
         part.status, part.return_reason = Status.DRAFT, reason
@@ -131,13 +160,13 @@ def send_back[Version: RegisterVersion](version: Version, *, reason: str, actor:
 
 
 def withdrawn_with(version: RegisterVersion, parts: list[Any]) -> list[Any]:
-    """Those of `parts` that its 取下げ ends: all, but the draft of a file is dropped alone."""
+    """Return the `parts` that withdrawing `version` ends: all of them, or only `version` if it is a file's draft."""
     return [file for file in parts[1:] if file == version and file.status == Status.DRAFT] or parts
 
 
 @transaction.atomic
 def withdraw[Version: RegisterVersion](version: Version, *, reason: str, actor: Actor) -> Version:
-    """取下げ: it ends without effect. Raises NotPermitted, ReasonRequired."""
+    """Withdraw the filing (取下げ), so that it ends without effect. Raises NotPermitted or ReasonRequired."""
     version, parts = _locked(version, actor, "withdraw")
     for part in withdrawn_with(version, parts):
         validate_and_save(part, WriteContext(actor, action(part, "withdraw"), reason), status=Status.WITHDRAWN)
@@ -148,10 +177,14 @@ def withdraw[Version: RegisterVersion](version: Version, *, reason: str, actor: 
 def register[Version: RegisterVersion](
     version: Version, *, on: date, actor: Actor, publish: bool = False, **options: Any
 ) -> Version:
-    """登録 of what is submitted; `options` are those of the lead's service. `publish`: and what is then due today."""
+    """Register the submitted filing (登録), effective from `on`.
+
+    `options` go to the service that registers the leading version. With `publish`, the public registers are also
+    updated as is due today.
+    """
     version, parts = _locked(version, actor, "register")
     if parts[0].status != Status.SUBMITTED:
-        parts = [version]  # whose own service says what it waits for
+        parts = [version]  # its own service raises the error that says what is pending
     require_same_owner(parts[0], parts[0].department)
     register_of(parts[0]).enact(parts[0], on=on, actor=actor, **options)
     for part in parts:
@@ -164,7 +197,10 @@ def register[Version: RegisterVersion](
 
 
 def own_start(file: RegisterVersion, lead: RegisterVersion) -> date | None:
-    """Return the coming day from which a new file is held, if that is after the day which its business asks for."""
+    """Return a new file's own start date if that is after both its filing date and the date that its activity asks for.
+
+    Otherwise return None.
+    """
     register = register_of(file)
     day = register.wanted_day(file)
     if file.replaces_id or day is None or day <= (register_of(lead).wanted_day(lead) or date.min):
@@ -173,7 +209,10 @@ def own_start(file: RegisterVersion, lead: RegisterVersion) -> date | None:
 
 
 def register_companions(lead: RegisterVersion, *, on: date, **arguments: Any) -> None:
-    """The submitted files of a business that has just been registered. One that is not goes on alone."""
+    """Register the submitted files of an activity that has just been registered.
+
+    An unsubmitted file continues alone.
+    """
     for part in parts_of(lead)[1:]:
         if part.status == Status.SUBMITTED:
             register_of(part).enact(part, on=max(on, own_start(part, lead) or on), **arguments)
@@ -183,7 +222,10 @@ def register_companions(lead: RegisterVersion, *, on: date, **arguments: Any) ->
 def complete[Version: RegisterVersion](
     version: Version, *, on: date, actor: Actor, on_paper: PaperApproval | None, **options: Any
 ) -> Version:
-    """The only officer's one step, from any state to the publication. Raises PaperApprovalMissing, and as each step."""
+    """Take the filing through all remaining steps, up to its registration, for an officer who works alone.
+
+    Raises PaperApprovalMissing, and whatever each step raises.
+    """
     for status, step in ((Status.DRAFT, hand_on), (Status.AWAITING_HEAD, partial(approve, on_paper=on_paper))):
         version.refresh_from_db()
         if waiting := [part for part in parts_of(version) if part.status == status]:
@@ -192,7 +234,10 @@ def complete[Version: RegisterVersion](
 
 
 def _locked[Version: RegisterVersion](version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
-    """`version` and all parts as they are stored, the lead locked first. Raises NotPermitted."""
+    """Lock the filing, its leading version first, and return `version` and the undecided parts, reloaded.
+
+    Raises NotPermitted unless the actor may take `step` on `version`.
+    """
     found = parts_of(type(version)._default_manager.get(pk=version.pk))
     for part in found:
         lock_parents(part)
@@ -203,5 +248,8 @@ def _locked[Version: RegisterVersion](version: Version, actor: Actor, step: str)
 
 
 def _open_to(actor: Actor, step: str, parts: list[Any], version: RegisterVersion) -> list[Any]:
-    """Not those in another state, nor one that a transfer has left with another department."""
+    """Return `version` and the other `parts` on which the actor may take `step`.
+
+    That leaves out parts in another state, and those that a transfer has left with another department.
+    """
     return [part for part in parts if part == version or rules.may_on(actor, action(part, step), part)]

@@ -1,4 +1,7 @@
-"""What an undo does to the rows of other apps, or why they forbid it. Its page lists it, its service applies it."""
+"""Lets other apps add side effects and obstacles to an undo.
+
+The undo's page lists them, and its service applies them.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
@@ -12,20 +15,23 @@ from nerima_core.history.write_context import WriteContext
 
 
 class UndoBlocked(DomainError):
-    """取消し不可: something stands on the step. The message says what, and what to do first."""
+    """Raised when a step cannot be undone (取消し不可). The message says what prevents it, and what to do first."""
 
 
 @dataclass(frozen=True)
 class Effect:
-    """One sentence for the user, and the write that it announces; without `apply` it is an obstacle."""
+    """One effect of an undo: a sentence for the user, and the write that it describes.
+
+    An effect without `apply` is an obstacle that forbids the undo.
+    """
 
     text: str
     apply: Callable[[WriteContext], object] | None = None
-    rows: Sequence[Model] = ()  # those that it takes back, so that the page does not list them as remaining
+    rows: Sequence[Model] = ()  # the rows that it restores, so that the page does not list them as remaining
 
     @property
     def is_obstacle(self) -> bool:
-        """Whether it forbids the undo."""
+        """Whether this effect forbids the undo."""
         return self.apply is None
 
 
@@ -34,18 +40,21 @@ _SOURCES: dict[str, list[Source]] = defaultdict(list)
 
 
 def register(action: str, source: Source) -> None:
-    """Let `source(version)` add to the undo `action`; called in `AppConfig.ready`."""
+    """Register `source`, a function from a version to further effects of the undo `action`.
+
+    Call it in `AppConfig.ready`.
+    """
     if source not in _SOURCES[action]:
         _SOURCES[action].append(source)
 
 
 def of(action: str, version: Any) -> list[Effect]:
-    """Those of all apps."""
+    """Return the effects that all registered sources add to the undo `action` of `version`."""
     return [effect for source in _SOURCES[action] for effect in source(version)]
 
 
 def apply(effects: Sequence[Effect], write: WriteContext) -> None:
-    """All of them in their order. Raises BuiltUpon, before any write, where there is an obstacle."""
+    """Apply the effects in order. Raises UndoBlocked, before any write, if one of them is an obstacle."""
     if obstacles := [effect.text for effect in effects if effect.is_obstacle]:
         raise UndoBlocked("".join(obstacles))
     for effect in effects:
@@ -54,6 +63,8 @@ def apply(effects: Sequence[Effect], write: WriteContext) -> None:
 
 
 def named(rows: Iterable[object], shown: int = 3) -> str:
-    """「A」「B」「C」ほか2件."""
+    """Return the first `shown` distinct rows in quotation marks and a count of the rest, as in
+    「A」「B」「C」ほか2件.
+    """
     names = [f"「{row}」" for row in dict.fromkeys(rows)]
     return "".join(names[:shown]) + (f"ほか{len(names) - shown:,}件" if len(names) > shown else "")

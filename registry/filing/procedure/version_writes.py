@@ -1,4 +1,4 @@
-"""The steps of a registration. Each register's service locks the version, asks the permission table, and calls one."""
+"""The low-level writes of the filing procedure. A register's service calls them after locking and authorizing."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -20,29 +20,35 @@ from registry.filing.states import UNNAMED, ActivityStatus
 Status = ActivityStatus
 ASKS_FOR_END = "廃止の申請は編集できません。内容を変える場合は、取り下げてから改めて申請してください。"
 
-row_rewriting = Signal()  # row, write; sent before a correction or a transfer saves other words onto a row
+row_rewriting = Signal()  # sent with `row` and `write` before a correction or a transfer overwrites a row's text
 
 
 def validate_and_save[Row: TrackedModel](row: Row, write: WriteContext, **values: Any) -> Row:
-    """Set `values`, validate and save."""
+    """Set `values` on the row, validate it, and save it with the actor, action and reason of `write`."""
     return row.store_as(write.actor, action=write.action, reason=write.reason, **values)
 
 
 def rewrite[Row: TrackedModel](row: Row, write: WriteContext) -> Row:
-    """Save a row whose words were changed in memory, though others may have read or published the stored ones."""
+    """Validate and save a row whose text was changed in place, though others may have read or published the old text.
+
+    Sends `row_rewriting` before saving.
+    """
     row.full_clean()
     row_rewriting.send(type(row), row=row, write=write)
     return row.save_as(write.actor, action=write.action, reason=write.reason)
 
 
 def empty_fields(version: Any, names: Iterable[str]) -> list[str]:
-    """Those of `names` that hold nothing, blanks alone, or the stand-in for a name."""
+    """Return the `names` of the version's fields that are None, blank or the placeholder for a missing name."""
     values = {name: getattr(version, name) for name in names}
     return [name for name, value in values.items() if value is None or str(value).strip() in ("", UNNAMED)]
 
 
 def ending_of(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:
-    """The columns that say how it ends, and the same of a version without an end. A file has its own 廃止."""
+    """Return two dicts of the columns that record the version's end: their current values, and their values for no end.
+
+    A file's abolition (廃止) is stored on the file, so its versions have only `valid_to`.
+    """
     blank = {"valid_to": None} | (
         {"abolished_on": None, "abolition_reason": ""} if hasattr(version, "activity") else {}
     )
@@ -50,7 +56,10 @@ def ending_of(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:
 
 
 def give_way(version: Any, heir: Any, write: WriteContext, status: Status = Status.WITHDRAWN) -> None:
-    """`version` never was in force. The version before it lasts as long; any other `heir` takes its whole place."""
+    """Take `version` out of force as if it had never applied, give it `status`, and let `heir` cover its period.
+
+    If `heir` is the previous version, it is extended. Any other `heir` takes over the version's whole place.
+    """
     place, blank = ending_of(version)
     if heir != version.replaces:
         place |= {"status": Status.REGISTERED, "valid_from": version.valid_from, "replaces": version.replaces}
@@ -62,7 +71,10 @@ def give_way(version: Any, heir: Any, write: WriteContext, status: Status = Stat
 
 
 def ask_for_end(draft: Any, on: date | None, write: WriteContext, *, since: date | None) -> None:
-    """With a day, the unsaved `draft` asks for the 廃止 of what holds `since`. Raises ValidationError."""
+    """Make the unsaved `draft` a request for abolition (廃止) on `on`. Does nothing if `on` is None.
+
+    `since` is the start of the version to be ended. Raises ValidationError if `on` is too early.
+    """
     if on is None:
         return
     if fault := too_early(on, since, today=timezone.localdate()):
@@ -71,12 +83,19 @@ def ask_for_end(draft: Any, on: date | None, write: WriteContext, *, since: date
 
 
 def close_request[Row: TrackedModel](request: Row, write: WriteContext, on_paper: PaperApproval | None) -> Row:
-    """A request for 廃止 is granted: it makes way for the abolition. Raises PaperApprovalMissing."""
+    """Close a granted request for abolition (廃止) by storing it as withdrawn, so that the abolition can be written.
+
+    Raises PaperApprovalMissing.
+    """
     return validate_and_save(request, with_paper_approval(request, write, on_paper), status=Status.WITHDRAWN)
 
 
 def with_paper_approval(version: TrackedModel, write: WriteContext, on_paper: PaperApproval | None) -> WriteContext:
-    """Nobody checks what the only officer has submitted, so they name its 決裁 on paper."""
+    """Return `write`, with the paper approval (決裁) added to its reason if a sole officer acts on their own
+    submission.
+
+    Nobody else checks such a submission. Raises PaperApprovalMissing if the approval is needed and not given.
+    """
     if isinstance(actor := write.actor, User) and works_alone(actor):
         submitters = version.history.filter(action__startswith="submit_").values_list("history_user_id", flat=True)
         if submitters.first() == actor.pk:

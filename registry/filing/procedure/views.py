@@ -1,4 +1,4 @@
-"""The pages of the steps that both registers have; each register adds its service and what stands beside the form."""
+"""The views for the steps that activities and files share. Each register adds its service and its side panel."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -27,14 +27,16 @@ from registry.filing.timeline import Version, timeline_of
 
 
 class RemaindersMixin(ServiceFormView):
-    """An undo's page, which lists what the undo leaves."""
+    """Mixin for an undo's page, which lists the later writes that the undo will not reverse."""
 
     def get_scope(self) -> Scope:
-        """Where to look for that."""
+        """Return the rows and actions to search for writes that the undo will not reverse."""
         return Scope([self.object])
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """With `remainders`, less what the page's `effects` take back."""
+        """Add to the context the later writes that the undo leaves, without the rows that the page's
+        `effects` restore.
+        """
         context = super().get_context_data(**kwargs)
         restored = [row for effect in context.get("effects") or () for row in effect.rows]
         return context | {
@@ -43,26 +45,31 @@ class RemaindersMixin(ServiceFormView):
 
 
 def links_to(versions: list[Any]) -> list[tuple[str, str]]:
-    """Their titles and URLs."""
+    """Return (title, URL) for the entry of each version."""
     return [(timeline_of(one).title(one), timeline_of(one).url(one)) for one in versions]
 
 
 def registered_message(version: Any, message: str) -> str:
-    """Say why the page of a file follows the registration of its activity."""
+    """Return the success `message` of a registration, with an explanation added if the next page is that
+    of its file.
+    """
     if version.ends_on or transitions.landing_url(version) == transitions.page_of(version):
         return message
     return f"{message}このページは、業務「{version.name}」と併せて登録した個人情報ファイルです。"
 
 
 def handed_on_message(user: User, version: Any) -> str:
-    """Who has it now."""
+    """Return the message that says whether the filing went to the head or to the office; "" for a sole officer."""
     if version.status == Status.AWAITING_HEAD:
         return "課長に承認を依頼しました。"
     return "" if works_alone(user) else localize("情報公開課へ提出しました。")
 
 
 class VersionStep(ServiceFormView):
-    """A step beside what is registered. `step_urls` gives it its register's rows, template and `read_lines`."""
+    """Base view for a step on a version, with the version's content beside the form.
+
+    `step_urls` supplies the register's queryset, template and `read_lines`.
+    """
 
     context_object_name = "version"
     read_lines: Callable[[Version], object] | None = None
@@ -110,13 +117,13 @@ class RequestAbolitionView(AbolishView):
         return handed_on_message(self.user, result)
 
     def get_next_url(self, result: Any) -> Any:
-        """The only officer would wait for their own registration."""
+        """Return the URL of the registration page if the user may register the request, or else of the entry's page."""
         its = transitions.register_of(result)
         return its.url(result, its.register if rules.may_on(self.user, its.register, result) else "")
 
 
 class CorrectView(ServiceFormView):
-    """誤記の訂正."""
+    """Base view for correcting a mistake in a registered version (誤記の訂正)."""
 
     heading = "誤記の訂正"
     explanation = (
@@ -178,7 +185,7 @@ class UndoAbolitionView(RemaindersMixin, VersionStep):
 
 
 def step_urls(register: Register, **options: object) -> list[URLPattern]:
-    """Return the pages that both registers have for a version. `options` are attributes of `VersionStep`."""
+    """Return the URL patterns of the steps that both registers have. `options` are attributes of `VersionStep`."""
     steps = [
         ("withdraw", WithdrawView, register.withdraw),
         ("undo-withdrawal", UndoWithdrawalView, register.undo_withdrawal),

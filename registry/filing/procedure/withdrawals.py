@@ -1,4 +1,4 @@
-"""取下げの取消し: a withdrawn version goes on where it stood."""
+"""Undoes a withdrawal (取下げの取消し), giving the version its previous status again."""
 
 from dataclasses import replace
 from typing import Any
@@ -22,7 +22,10 @@ _ANEW = "必要な場合は、改めて起案してください。"
 
 @transaction.atomic
 def undo_withdrawal(version: Version, *, reason: str, actor: Actor) -> Version:
-    """Where it stood, with all that was withdrawn with it, while the register is as they found it. Raises BuiltUpon."""
+    """Restore the withdrawn version, and the parts withdrawn with it, to their status before the withdrawal.
+
+    Raises UndoBlocked if the entry has changed since, or if it is not for the actor's side to undo.
+    """
     register = transitions.register_of(version)
     write = WriteContext(actor, register.undo_withdrawal, reason)
     version = register.locked(version, write)
@@ -39,7 +42,7 @@ def undo_withdrawal(version: Version, *, reason: str, actor: Actor) -> Version:
 
 
 def _withdrawn_with(lead: Any) -> list[Any]:
-    """Itself, and those of its files that were not dropped before it."""
+    """Return `lead` and those of its withdrawn files that were not withdrawn before it."""
     files = lead.companions.filter(status=Status.WITHDRAWN).order_by("pk") if hasattr(lead, "companions") else []
     return [lead, *(one for one in files if one.history.latest().history_date >= lead.history.latest().history_date)]
 
@@ -58,7 +61,10 @@ def _revive(register: Register, version: Any, write: WriteContext) -> None:
 
 
 def _other_side(register: Register, version: Any, status: str, withdrawer: int | None, actor: Actor) -> str:
-    """The office does not revive a department's draft, nor a department what the office withdrew."""
+    """Return an error message if the withdrawal is for the other side to undo, or else "".
+
+    The office may not restore a department's draft, nor a department what the office withdrew.
+    """
     if not isinstance(actor, User):
         return ""
     if status != Status.SUBMITTED:
@@ -75,7 +81,7 @@ def _overtaken(register: Register, version: Any) -> str:
     if versions.filter(status__in=UNDECIDED).exists():
         return "別の変更が手続中です。先にその変更を取り下げてください。"
     line = lasting(register.line(version))
-    # One that was filed later may have taken the same place.
+    # A version that was filed later may have taken the same place.
     later = register.model.history.filter(id__in=[one.pk for one in line], history_type="+")
     is_overtaken = later.filter(history_id__gt=version.history.latest("history_id").history_id).exists()
     if is_overtaken or (version.replaces not in line if line else version.replaces):

@@ -1,4 +1,4 @@
-"""What the two tables of comments have in common."""
+"""The states and the interface shared by the two models for reviewers' comments."""
 
 from datetime import date
 from typing import Protocol, Self
@@ -7,18 +7,18 @@ from django.db import models
 
 from nerima_core.history.write_context import Actor
 
-SEE_COMMENTS = "様式の欄へのコメントのとおりです。"  # the reason of a 差戻し for which none was typed
+SEE_COMMENTS = "様式の欄へのコメントのとおりです。"  # the reason stored for a return (差戻し) if none was entered
 
 
 class CommentState(models.TextChoices):
     UNDER_REVIEW = "review", "確認中"  # only reviewers read it
     OPEN = "open", "未対応"
     DONE = "done", "対応済"
-    KEPT = "kept", "参考"  # the filing went on all the same, so nobody has to answer it
+    KEPT = "kept", "参考"  # the filing was not returned, so nobody has to answer the comment
 
 
 class Comment(Protocol):
-    """A row of `records.ReviewComment` or `file_register.CellComment`."""
+    """The interface of a reviewer's comment: a `records.ReviewComment` or a `file_register.CellComment`."""
 
     pk: int
     text: str

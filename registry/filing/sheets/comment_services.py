@@ -1,4 +1,4 @@
-"""A comment's way from the reviewer to the reply. The register's own service has locked the filing."""
+"""Saves reviewers' comments, releases them to the department, and saves the replies. The caller locks the filing."""
 
 from collections.abc import Iterable, Sequence
 
@@ -13,13 +13,16 @@ from registry.filing.sheets.comment_base import Comment, CommentState
 
 
 def write_comment(comment: Comment, *, text: str, actor: Actor, action: str, **about: str) -> None:
-    """Save the reviewer's words with what the cell says now. An empty text takes the comment back."""
+    """Save the comment if its text has changed, with the further field values `about`. An empty text withdraws it."""
     if comment.text != text:
         comment.store_as(actor, action=action, text=text, written_on=timezone.localdate(), **about)
 
 
 def end_review(comments: Iterable[Comment], write: WriteContext, *, is_returned: bool) -> list[Comment]:
-    """Tell the comments of this review, and return them. Only those of a returned filing await an answer."""
+    """Release the comments of this review to the department, and return them.
+
+    They require an answer only if the filing is returned; otherwise they are kept for reference.
+    """
     state = CommentState.OPEN if is_returned else CommentState.KEPT
     fresh = [comment for comment in comments if comment.state == CommentState.UNDER_REVIEW and comment.text]
     for comment in fresh:
@@ -28,14 +31,20 @@ def end_review(comments: Iterable[Comment], write: WriteContext, *, is_returned:
 
 
 def notify_of_comments(comments: Sequence[Comment], department: Department, name: str, url: str, actor: Actor) -> None:
-    """Quote the comments on a filing that has gone on, since no task leads the department to them."""
+    """Send the department a notice that quotes the comments on a filing that was not returned.
+
+    No task would lead the department to them.
+    """
     if comments:
         typed = "\n".join(f"{comment.place}：{comment.text}" for comment in comments)
         notify_departments([department], Notice.quoting(f"{name}に、コメントがあります。", typed), url, actor)
 
 
 def store_reply(comment: Comment | None, *, reply: str, actor: Actor, action: str) -> None:
-    """修正せずに回答. The same reply may be sent twice. Raises DomainError where none is awaited, or another stands."""
+    """Save the department's reply to a comment whose cell it leaves unchanged (修正せずに回答).
+
+    Sending the same reply twice does nothing. Raises DomainError if the comment awaits no reply or has a different one.
+    """
     if comment is None or comment.state not in (CommentState.OPEN, CommentState.DONE):
         raise DomainError("回答するコメントがありません。「回答の確認」で、コメントを確認してください。")
     if comment.reply == reply:

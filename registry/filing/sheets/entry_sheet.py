@@ -1,4 +1,4 @@
-"""One version of an entry on its own page."""
+"""The sheet that shows one version of an entry on the entry's page."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -13,7 +13,7 @@ BEFORE = "変更前"
 
 
 class RowTable(NamedTuple):
-    """Numbered rows, such as 事務処理の流れ."""
+    """A labeled table of numbered rows on an entry's page, such as the flow of the work (事務処理の流れ)."""
 
     label: str
     columns: list[str]
@@ -22,7 +22,11 @@ class RowTable(NamedTuple):
 
 @dataclass
 class EntrySheet:
-    """`sheet` is None for a version that is older than the form, or has no layout. `answers` are not printed."""
+    """One version of an entry as its page displays it.
+
+    `sheet` is None for a version that is older than the official form, or has no layout. `answers` are the lines that
+    the form does not print.
+    """
 
     version: VersionModel
     chapters: Sequence[Chapter]
@@ -40,7 +44,7 @@ class EntrySheet:
         return bool(self.chapters) and self.chapters[-1].version == self.version
 
     def read(self, code: str, baseline: VersionModel | None) -> None:
-        """Mark what differs from `baseline`. Raises NoLayout."""
+        """Load the version's cells in the layout `code`, marking what differs from `baseline`. Raises NoLayout."""
         self.sheet = read_sheet(code, self.version, baseline)
         self.lines = [SheetLine(cell.key, cell.label, cell.text, cell) for cell in self.sheet.cells]
         if baseline:
@@ -48,8 +52,11 @@ class EntrySheet:
 
 
 def note_earlier(lines: Sequence[SheetLine], label: str, texts: Mapping[str, str]) -> None:
-    """Give each changed cell its former text, since words that were taken out leave no mark."""
+    """Add each changed line's previous text from `texts` to its `earlier` list, under `label`.
+
+    Change marks alone do not show text that was deleted.
+    """
     for line in lines:
-        is_own_day = line.key == "changed_on" and label == BEFORE  # which every change has anew
+        is_own_day = line.key == "changed_on" and label == BEFORE  # every change has its own date
         if line.key in texts and not is_own_day:
             line.earlier.append((label, texts[line.key]))

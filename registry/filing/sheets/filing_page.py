@@ -7,15 +7,17 @@ from nerima_core.history.approvals import SIGNATURES, Line
 from registry.filing.sheets.lines import Finding, Level, PlacedComment, SheetLine
 from registry.filing.sheets.tabs import FilingSheet
 
-_MOST_TABS = 4  # more sheets are chosen from a folded list
+_MOST_TABS = 4  # with more sheets, they are chosen from a collapsed list
 
 
 class Filing:
-    """The clerk, the head and the office see the same, but for the links that each sheet's rights give.
+    """The content of a filing's page: its sheets as tabs, with the comments and findings placed at their lines.
 
-    tab         the one that was asked for, if any; `default` is opened unless another has more to read
-    own_lines   what the filing says of itself, which stands with every sheet
-    submission  its reasons, and who handed it on
+    The clerk, the head and the office see the same page, except for the links that their permissions allow.
+
+    tab         the requested tab, if any; otherwise `default`, unless another tab needs more attention
+    own_lines   lines about the filing as a whole, which are shown with every sheet
+    submission  the filing's reasons, and who submitted and approved it
     """
 
     def __init__(
@@ -56,7 +58,7 @@ class Filing:
 
     @property
     def shown_tabs(self) -> Sequence[FilingSheet]:
-        """Keep only the open tab and the next of many, so that a reader can go through them."""
+        """The tabs to display: all of them, or if there are many, only the open one and the next."""
         if not (self.has_many and self.shown):
             return self.sheets
         position = self.sheets.index(self.shown)
@@ -82,7 +84,10 @@ class Filing:
         return max(self.sheets, key=urgency, default=None)
 
     def _reading_order(self, placed: PlacedComment) -> tuple[bool, bool, int, int]:
-        """Put first what needs an answer or a decision. Only the sheet that is shown knows its lines."""
+        """Return a comment's sort key: those that need an answer or a decision first, then by tab and line.
+
+        Lines are known only for the sheet that is shown.
+        """
         tabs = [*(sheet.tab for sheet in self.sheets), ""]
         lines = self.shown.all_lines if self.shown and self.shown.tab == placed.tab else []
         position = next((number for number, line in enumerate(lines) if line.is_named(placed.field)), len(lines))
@@ -91,7 +96,7 @@ class Filing:
     def _place_comments(self, sheet: FilingSheet) -> None:
         for placed in [*sheet.comments, *(own for own in self.comments if not own.tab)]:
             line = sheet.line_named(placed.field)
-            if line is None:  # its question is no longer asked
+            if line is None:  # the commented question no longer applies
                 line = SheetLine(placed.field, placed.comment.place, "")
                 sheet.all_lines.append(line)
             line.comments.append(placed)

@@ -6,9 +6,9 @@ from nerima_core.web.forms import StepForm, textarea_field
 
 
 class ReviewForm(StepForm):
-    """What a review's page sends besides the fields of its step.
+    """The reviewer's comment and reason for a return, which a review page posts besides the fields of its step.
 
-    `comment` is on the cell that is open, and `saved_comment` is what was stored when the page was drawn.
+    `comment` is on the open cell, and `saved_comment` is what was stored when the page was rendered.
     """
 
     comment = textarea_field("コメント", rows=1, required=False)

@@ -1,4 +1,4 @@
-"""Text that was left unsaved in the editors of all fields, which releases up to 1.0.0 had.
+"""Reads the input that was left unsaved in the all-fields editors of releases up to 1.0.0.
 
 An editor is named by its path below the site's root, such as "activities/versions/7/edit/".
 """
@@ -19,7 +19,7 @@ from nerima_core.signin.models import FormBuffer
 
 @dataclass(frozen=True)
 class UnsavedText:
-    """The context of registry/cells/_unsaved_text.html."""
+    """Input left unsaved in an earlier release's editor, as the context of registry/cells/_unsaved_text.html."""
 
     typed: list[tuple[str, str]]  # label and text
     saved_at: datetime
@@ -27,14 +27,17 @@ class UnsavedText:
 
 
 def buffers_of(user: User, editors: Iterable[str]) -> list[tuple[str, FormBuffer]]:
-    """Return each buffer with its editor, newest first. The caller checks that `user` may still edit the row."""
+    """Return (editor, buffer) for the input that `user` left unsaved in any of `editors`, newest first.
+
+    The caller checks that `user` may still edit the row.
+    """
     by_address = {f"{get_script_prefix()}{editor}#0": editor for editor in editors}
     found = buffering.left_at(user, by_address, now=timezone.now())
     return [(by_address[address], buffer) for address, buffer in found]
 
 
 def typed_lines(buffer: FormBuffer, stored: BaseForm) -> list[tuple[str, str]]:
-    """Return the label and the text of each box that says something else than the unbound form `stored`."""
+    """Return (label, text) for each text field in the buffer whose input differs from the unbound form `stored`."""
     lines = []
     for box in json.loads(buffer.typed).get("fields", []):  # as static/js/buffer.js sends them
         name = box["key"].partition("=")[0]

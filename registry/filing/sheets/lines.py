@@ -1,4 +1,4 @@
-"""One line of a sheet, and what stands at it."""
+"""The classes for one line of an on-screen sheet, and for the comments and findings that are shown at it."""
 
 from dataclasses import dataclass, field
 from enum import StrEnum
@@ -8,12 +8,15 @@ from django.forms import BoundField
 from nerima_core.web.sheet_cells import Cell
 from registry.filing.sheets.comment_base import Comment, CommentState
 
-_SHORT = 30  # characters of an answer that fits beside the sheet
+_SHORT = 30  # the longest answer, in characters, that fits beside the sheet
 
 
 @dataclass(frozen=True)
 class PlacedComment:
-    """`tab` is empty for a comment on the filing itself. `field` is among the `names` of its line."""
+    """A reviewer's comment with its position on the filing's page, and the URLs to fix the cell or to reply.
+
+    `tab` is empty for a comment on the filing itself. `field` is the `key` or one of the `names` of its line.
+    """
 
     comment: Comment
     tab: str
@@ -21,7 +24,7 @@ class PlacedComment:
     where: str
     edit_url: str
     reply_url: str
-    is_mended: bool  # its cell reads otherwise now
+    is_mended: bool  # the cell's text has changed since the comment
 
     @property
     def is_fresh(self) -> bool:
@@ -37,12 +40,14 @@ class PlacedComment:
 
     @property
     def is_declined(self) -> bool:
-        """Return whether the department has replied in place of a mend, which the reviewer has to weigh."""
+        """Return whether the department has answered the comment without changing the cell, which the reviewer has to
+        weigh.
+        """
         return self.is_answered and not self.is_mended
 
     @property
     def url(self) -> str:
-        """Return its place on the filing's page, relative to that page."""
+        """Return the comment's URL, relative to the filing's page."""
         tab = f"?sheet={self.tab}" if self.tab else ""
         return f"{tab}#comment-{self.comment.pk}"
 
@@ -56,7 +61,7 @@ class Level(StrEnum):
 
 @dataclass(frozen=True)
 class FindingSpot:
-    """What a finding says at one field, and where the department mends it."""
+    """A finding's message at one field of a sheet, with the URL where the department can fix it."""
 
     tab: str
     field: str
@@ -66,7 +71,10 @@ class FindingSpot:
 
 @dataclass(frozen=True)
 class Finding:
-    """`url` leads the department to the mend of one that stands at no cell."""
+    """A problem that a check has found in a filing, with its severity and the fields (`spots`) at which it is shown.
+
+    For a finding without spots, `url` leads the department to where it can be fixed.
+    """
 
     name: str
     words: str
@@ -77,7 +85,10 @@ class Finding:
 
 @dataclass(frozen=True)
 class Sentence:
-    """A line of a cell. `url` is empty unless a choice wrote it."""
+    """One line of a cell's text.
+
+    If a choice generated it, `url` leads to that choice's question; otherwise it is empty.
+    """
 
     html: str
     label: str = ""
@@ -86,7 +97,10 @@ class Sentence:
 
 @dataclass(frozen=True)
 class InlineField:
-    """A text that is mended inside its cell. `template` draws from `asked` the other sheets that it fills."""
+    """A text field that lets the user fix a commented cell in place on the sheet.
+
+    `template` renders, from `asked`, the other sheets that the answer also updates.
+    """
 
     field: BoundField
     template: str
@@ -95,11 +109,13 @@ class InlineField:
 
 @dataclass(eq=False)
 class SheetLine:
-    """An answer that is not printed has no `cell`, and a cell that the procedure fills has no `url`.
+    """One cell or unprinted answer of an on-screen sheet, with its comments and findings.
 
-    key      names it on the page, and in a new comment
-    names    the other names under which a comment or a finding can mean it
-    earlier  the former states in which it read otherwise, each with its label
+    An answer that is not printed has no `cell`, and a cell that is filled in automatically has no `url`.
+
+    key      identifies the line on the page, and in a new comment
+    names    the other names by which a comment or a finding can refer to it
+    earlier  (label, text) for each earlier state in which its text differed
     """
 
     key: str
@@ -115,7 +131,7 @@ class SheetLine:
     comments: list[PlacedComment] = field(default_factory=list)
     findings: list[tuple[Finding, FindingSpot]] = field(default_factory=list)
     inline: InlineField | None = None
-    is_minor: bool = False  # folded away like a blank, as long as nothing is said of it
+    is_minor: bool = False  # collapsed like a blank line, unless it has a comment, a finding or a change
 
     def is_named(self, name: str) -> bool:
         return name == self.key or name in self.names

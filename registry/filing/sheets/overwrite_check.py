@@ -1,4 +1,4 @@
-"""The check that keeps a cell from overwriting what its writer has not seen."""
+"""The check that prevents a change of a cell from overwriting text that the user has not seen."""
 
 from collections.abc import Callable
 from datetime import date
@@ -11,7 +11,10 @@ from registry.filing.timeline import timeline_of
 
 
 class OtherVersion(DomainError):
-    """The cell reads otherwise on the day of the change, so what was typed would silently undo that."""
+    """Raised when the version in force on a change's date has other text in the cell than the user saw.
+
+    Saving the input would silently undo that text.
+    """
 
     def __init__(self, version: VersionModel) -> None:
         self.version = version
@@ -25,9 +28,10 @@ class OtherVersion(DomainError):
 def version_to_change[Version: VersionModel](
     opened: Version, *, lock: int, starts_on: date | None, read_cell: Callable[[Version], object]
 ) -> Version:
-    """Return the version in force on `starts_on`. Raises StaleEdit, and OtherVersion if its cell reads otherwise.
+    """Return the version in force on `starts_on`, on which a change of one cell of `opened` is to be based.
 
-    `lock` is that of `opened` when its cell was shown.
+    `lock` is that of `opened` when its cell was shown. Raises StaleEdit if it has changed, and OtherVersion if the
+    version in force has other text in the cell.
     """
     if lock != opened.serializable_value("lock"):
         raise StaleEdit(opened)

@@ -1,4 +1,4 @@
-"""One tab of a filing: an official sheet or a paper, line by line."""
+"""The base class for one tab of a filing's page: an official sheet or a meeting paper, line by line."""
 
 from collections.abc import Sequence
 from functools import cached_property
@@ -8,10 +8,12 @@ from registry.filing.sheets.lines import Finding, InlineField, PlacedComment, Sh
 
 
 class FilingSheet:
-    """A register supplies `read` and the attributes. Only the sheet that is shown is read.
+    """Base class for one tab of a filing's page. A register's subclass supplies `read` and the attributes.
 
-    sheet    None for a paper, and where no layout is in force; `refusal` then says so
-    heading  of the answers that the sheet does not print
+    Lines are loaded only for the tab that is shown.
+
+    sheet    None for a meeting paper, and where no layout is in force; `refusal` then has the error message
+    heading  the heading above the answers that the sheet does not print
     """
 
     tab = ""
@@ -34,15 +36,15 @@ class FilingSheet:
 
     @cached_property
     def is_mended(self) -> bool:
-        """Return whether it was changed since its reviewer gave it back."""
+        """Return whether the sheet was changed since its reviewer returned it."""
         return False
 
     def read(self) -> list[SheetLine]:
-        """Return the printed cells in their order, then the other answers."""
+        """Return the sheet's lines: the printed cells in their order, then the unprinted answers."""
         raise NotImplementedError
 
     def inline_field(self, line: SheetLine, placed: PlacedComment) -> InlineField | None:
-        """Return the field that answers the comment, if a single text does."""
+        """Return a field for fixing the commented line in place, or None unless a single text field is enough."""
         return None
 
     @cached_property

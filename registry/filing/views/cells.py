@@ -1,4 +1,4 @@
-"""The pages behind a cell's 変更 link: for a draft, and for an entry in force, whose change they begin."""
+"""The base views behind a cell's 変更 link, which edit a draft or start a change of an entry in force."""
 
 import builtins
 from collections.abc import Iterator, Sequence
@@ -41,17 +41,17 @@ class CellQuestion[Version](Protocol):
 
 
 class CellView[Version: VersionModel](ServiceFormView):
-    """Asks one cell's question about `object`. Its template extends registry/cells/question.html."""
+    """Base view for the form that edits one cell of `object`. Its template extends registry/cells/question.html."""
 
     object: Version
     question: CellQuestion[Version]
 
     def get_question(self) -> CellQuestion[Version]:
-        """Build the question, bound to what was posted."""
+        """Build the cell's question, with its form bound to the posted data."""
         raise NotImplementedError
 
     def has_question(self) -> bool:
-        """Return whether the request names something that can be asked now."""
+        """Return whether the request names a cell whose question can be shown now."""
         return True
 
     def respond_without_question(self) -> HttpResponse:
@@ -85,10 +85,11 @@ class CellView[Version: VersionModel](ServiceFormView):
 
 
 class ChangeView[Version: VersionModel](CellView[Version]):
-    """変更する: shows the sheet in force, or asks one cell's question with the day and the reason of the change.
+    """Base view that starts a change (変更する) of an entry in force.
 
-    The service raises OtherVersion where the cell reads otherwise on that day. The page then shows that wording beside
-    what was entered, and its form posts to that version.
+    It shows the sheet for choosing a cell, and then that cell's question with the date and the reason of the change.
+    The service raises OtherVersion if the cell has other text on that date. The page then shows that text beside the
+    user's input, and its form posts to that version.
     """
 
     sheet_template_name: str

@@ -1,4 +1,4 @@
-"""The page that shows a filing on its sheets (回答の確認), and the step by which its department hands it on."""
+"""The base views that show a filing on its sheets for checking (回答の確認), and let its department submit it."""
 
 from collections.abc import Sequence
 from functools import cached_property
@@ -15,7 +15,10 @@ from registry.filing.timeline import merge_notes
 
 
 class FilingView(ServiceFormView):
-    """A step of a whole filing, open at the tab `?sheet=`. Its template extends registry/cells/filing.html."""
+    """Base view for a step of a whole filing, which shows its sheets with the tab `?sheet=` open.
+
+    Its template extends registry/cells/filing.html.
+    """
 
     def get_versions(self) -> Sequence[VersionModel]:
         """Return the versions that are filed together."""
@@ -38,7 +41,7 @@ class FilingView(ServiceFormView):
 
 
 class HandOnView(FilingView):
-    """The step that sends a draft to the head or the office. It is refused while a comment awaits an answer."""
+    """Base view that submits a draft to the head or the office. It raises DomainError while a comment is unanswered."""
 
     open_comments_message: str
 
@@ -59,7 +62,7 @@ class HandOnView(FilingView):
         return self.hand_on(form)
 
     def hand_on(self, form: BaseForm) -> object:
-        """Call the service, and return its result."""
+        """Call the service that submits the filing, and return its result."""
         return super().perform(form)
 
     def page_context(self, form: BaseForm) -> dict[str, object]:

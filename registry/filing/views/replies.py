@@ -1,4 +1,4 @@
-"""The department's reply to a comment, where it leaves the cell as it is (修正せずに回答)."""
+"""The base view for a department's reply to a comment whose cell it leaves unchanged (修正せずに回答)."""
 
 from django.forms import BaseForm
 
@@ -8,7 +8,10 @@ from registry.filing.sheets.forms import ReplyForm
 
 
 class ReplyView(ServiceFormView):
-    """Calls `service(row, comment=key, reply=…)`. The form is on the sheet, so this page is seen after an error."""
+    """Base view that saves a reply to a reviewer's comment by calling `service(row, comment=key, reply=…)`.
+
+    The form is on the sheet, so this page is seen only after an error.
+    """
 
     form_class = ReplyForm
     heading = "修正せずに回答"

@@ -29,11 +29,13 @@ from registry.filing.views.filing import FilingView
 
 
 class ReviewView(FilingView):
-    """The page of 承認, 受理 or 登録, with a comment for each line and 差戻し.
+    """Base view on which a reviewer approves, accepts or registers a filing, comments on its lines, or returns it.
 
-    `?sheet=` is the tab, `?cell=` the line whose comment is open, and `?finding=` the one that starts it.
-    The page is one form. The step's button posts it to `step_route`, and every other to `review_route`. That saves the
-    open comment, keeps the other fields, and returns the filing or leads to the tab or line that the button names.
+    `?sheet=` is the tab, `?cell=` the line whose comment is open, and `?finding=` the finding that prefills the
+    comment.
+    The page is one form. The step's button posts it to `step_route`, and every other button to `review_route`, which
+    saves the open comment, buffers the other fields, and returns the filing or goes to the tab or line that the button
+    names.
     """
 
     step_route: str
@@ -41,7 +43,10 @@ class ReviewView(FilingView):
     returned_message = "所管課へ差し戻しました。"
 
     def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:
-        """`own` is what the user has already said of that line in this review."""
+        """Save `text` as the user's comment on the line.
+
+        `own` is their earlier comment on it in this review, if any.
+        """
         raise NotImplementedError
 
     def send_back(self, reason: str) -> None:
@@ -69,7 +74,11 @@ class ReviewView(FilingView):
 
     @property
     def typed_text(self) -> str:
-        """Return the comment as the user wants it. A page that "back" brought does not restore a deleted one."""
+        """Return the text that the open comment should have: the posted text if it was edited or saved, else the stored
+        one.
+
+        So a stale page from the browser's Back button does not restore a deleted comment.
+        """
         review = self.review_form
         if "comment" not in review.data or not review.is_valid():
             return self.saved_text
@@ -79,7 +88,10 @@ class ReviewView(FilingView):
 
     @cached_property
     def kept(self) -> dict[str, Any]:
-        """Return what was typed in this review. A filing that has had another state since is in a new one."""
+        """Return the field values that the user has entered and not yet submitted in this review.
+
+        They are ignored if the filing has had another status since, because that starts a new review.
+        """
         for buffer in form_buffers.find(BufferKind.REVIEW, [self.user.pk], [self.step_url]):
             since = self.object.history.filter(history_date__gt=buffer.saved_at)
             if not since.exclude(status=self.object.status).exists():
@@ -100,7 +112,9 @@ class ReviewView(FilingView):
         return "\n".join(filter(None, [self.saved_text, *(words for words in copied if words not in self.saved_text)]))
 
     def get_form_kwargs(self) -> dict[str, Any]:
-        """Only the step's own button has the step's fields checked."""
+        """Leave the step's form unbound unless the step's own button was pressed, so that other buttons do not validate
+        it.
+        """
         kwargs = super().get_form_kwargs()
         if self.url_name == self.review_route:
             kwargs.pop("data", None)
@@ -113,7 +127,9 @@ class ReviewView(FilingView):
         return form
 
     def validate(self, form: BaseForm) -> bool:
-        """The step would drop a comment that is not saved, and the reason for a return."""
+        """Validate the step's form, and reject an unsaved comment or a reason for a return, which the step would
+        discard.
+        """
         review = self.review_form
         if self.typed_text != self.saved_text:
             review.add_error("comment", "入力中のコメントを、先に保存するか、キャンセルしてください。")
@@ -131,10 +147,11 @@ class ReviewView(FilingView):
         button = request.POST.get("do", "")
         review = self.review_form
         if button in ("cancel", "delete"):
-            review.fields["comment"].disabled = True  # what is dropped is not checked
+            review.fields["comment"].disabled = True  # a discarded comment is not validated
         self._keep_typed()
         with self.refusals_in(review):
-            # Whatever follows carries the present version, also another tab and a page with errors.
+            # Check first, because every response carries the current page version, even another tab or a page with
+            # errors.
             page_versions.check(request, self.get_shown_rows(), Route.of(self.step_url), self._is_own_comment)
             if review.is_valid():
                 return self._go_on(button)
@@ -142,7 +159,10 @@ class ReviewView(FilingView):
         return render(request, self.get_template_names()[0], context, status=409 if self.stale else 422)
 
     def _is_own_comment(self, entry: Model) -> bool:
-        """The page that "back" brings is older than the comment that the user has just saved."""
+        """Return whether the history row `entry` is the user's own write to their own comment.
+
+        Such a write does not make the page stale: after the Back button, the page is older than the comment just saved.
+        """
         return bool(getattr(entry, "written_by_id", None) == vars(entry)["history_user_id"] == self.user.pk)
 
     def _keep_typed(self) -> None:

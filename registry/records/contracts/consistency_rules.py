@@ -1,4 +1,7 @@
-"""What an undo, a check or a missed renewal leaves open of an outsourcing (`registry.consistency`)."""
+"""Consistency rules for undone ends, failed checks and missed renewals of outsourcings.
+
+Also registers the rules in `follow_ups`.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -28,7 +31,9 @@ from registry.records.sheets.kinds import OUTSOURCING, PROVISION
 
 
 class CertificatesWithoutEnd(RecordRule):
-    """The 返還・廃棄の証明書 was entered for an end that has been undone since."""
+    """A rule that finds certificates of data return or disposal (返還・廃棄の証明書) entered for an end that was later
+    undone.
+    """
 
     code, label, audited_in, is_supervision = "undone-end", "終了の取消し", "outsourcings", True
     columns = [*RecordRule.columns, "return_certificate_on"]
@@ -59,7 +64,9 @@ class CertificatesWithoutEnd(RecordRule):
 
 
 class UnmetChecks(RecordRule):
-    """A check of the contractor was answered 否, and no later entry answers it otherwise."""
+    """A rule that finds outsourcings whose contractor failed a check (否), with no different result in a
+    later entry.
+    """
 
     code, label, audited_in, is_supervision = "unmet-checks", "改善が未確認", "outsourcings", True
 
@@ -92,7 +99,10 @@ class UnmetChecks(RecordRule):
 
 
 class LapsedContracts(RecordRule):
-    """A yearly contract has run out, and nobody has said whether it went on. No certificate is asked for yet."""
+    """A rule that finds yearly contracts that expired without anyone saying whether they continued.
+
+    No certificate of data return or disposal is requested until that is answered.
+    """
 
     code = "lapsed"
     label = "継続が未確認"

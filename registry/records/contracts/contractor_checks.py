@@ -1,4 +1,7 @@
-"""What a contractor is checked on: the items of the two checklists of an outsourcing, which the office may edit."""
+"""The items on which a contractor is checked, and their results.
+
+The items come from the two outsourcing checklists, which the office may edit.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -14,7 +17,7 @@ _LAYOUTS = {"checklist-outsourcing-ward": BEFORE_CHOOSING, "checklist-outsourcin
 
 
 def unmet_checks(versions: Sequence[OutsourcingVersion]) -> dict[int, dict[str, date]]:
-    """Return by version the items whose latest result for its company is 否, each with the day of that."""
+    """Return a dict from version pk to {check item: date} for the items that its contractor last failed (否)."""
     contracts = {version.outsourcing_id for version in versions}
     periods = company_periods(contracts)
     unmet: dict[object, dict[str, date]] = defaultdict(dict)
@@ -33,7 +36,10 @@ def unmet_checks(versions: Sequence[OutsourcingVersion]) -> dict[int, dict[str, 
 
 
 def check_items(day: date, stored: Iterable[Mapping[str, str]] = ()) -> dict[str, list[str]]:
-    """The items by their heading, and those of an entry's `stored` checks that no list has any more; one query."""
+    """Return the checklist items in force on `day`, grouped by heading, in one query.
+
+    Items of an entry's `stored` checks that are on neither checklist get a heading of their own.
+    """
     wordings = dict(SheetLayout.objects.as_of(day).filter(code__in=_LAYOUTS).values_list("code", "wording"))
     found = {
         heading: [" ".join(item["text"].split()) for item in wordings.get(code, {}).get("items", [])]

@@ -1,4 +1,4 @@
-"""Remarks on the terms that a change or a renewal copied from the contract before it, and that no longer fit."""
+"""Warnings about outdated terms that a change or a renewal copied from the previous contract."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -11,7 +11,10 @@ from registry.records.partners.replacements import labels_of, shared_values
 
 
 def copied_term_remarks(record: RecordVersion) -> Iterator[str]:
-    """Nothing follows by itself: a longer period may be an amended contract or a new one."""
+    """Yield warnings about contract terms that an outsourcing's change copied and that may be outdated.
+
+    Nothing is updated automatically, because a longer period may mean either an amended contract or a new one.
+    """
     if not isinstance(record, OutsourcingVersion) or not record.is_change or record.is_end:
         return
     if record.contract_renewal != Renewal.AUTOMATIC:

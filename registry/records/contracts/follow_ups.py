@@ -1,6 +1,6 @@
-"""Rules of 台帳の点検 for what a new contract, a subcontractor's leaving or a provision's end leaves to be done.
+"""Consistency rules (台帳の点検) for the work left after a new contract, or the end of a subcontract or a provision.
 
-Each looks back one year and is one row of the home, so that an old register fills nobody's list.
+Each rule looks back one year and takes one row on the home page, so that an old register floods nobody's task list.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -29,7 +29,10 @@ def _is_recent(then: date | None, day: date) -> bool:
 
 
 class UnsignedContracts(RecordRule):
-    """A new contract runs without the day of its 特記事項, which the contract before it had or its filing promised."""
+    """A rule that finds new contracts in force without a signing date for their privacy clauses (特記事項).
+
+    The date is expected if the previous contract had one, or if the filing promised the clauses.
+    """
 
     code = "unsigned"
     label = "契約内容が未登録"
@@ -46,7 +49,7 @@ class UnsignedContracts(RecordRule):
         signed = OutsourcingVersion.objects.exclude(clauses_signed_on__start="")
         earlier = signed.filter(outsourcing=OuterRef("outsourcing"), valid_from__lt=OuterRef("valid_from"))
         running: QuerySet = OutsourcingVersion.objects.as_of(day)
-        # The former register did not record a signature, so there only another term shows a new contract.
+        # The former register has no signing dates, so after a migrated version only a new start shows a new contract.
         migrated = OutsourcingVersion.objects.filter(outsourcing=OuterRef("outsourcing"), status=Status.MIGRATED)
         earlier_term = migrated.filter(valid_from__lt=OuterRef("valid_from"))
         is_new_term = Q(
@@ -68,7 +71,9 @@ class UnsignedContracts(RecordRule):
 
 
 class MissingConsents(RecordRule):
-    """A contract runs that allows subcontracting only with consent, and a subcontractor has no day of consent."""
+    """A rule that finds contracts in force that require consent to subcontracting but lack a subcontractor's consent
+    date.
+    """
 
     code = "subcontract-consent"
     label = "再委託の承諾日が未登録"
@@ -95,7 +100,7 @@ class MissingConsents(RecordRule):
 
 
 class LaterContracts(RecordRule):
-    """The contract was signed for later days than the sheet, which was filed before it, names."""
+    """A rule that finds outsourcings whose signed contract starts or ends later than the period filed on the sheet."""
 
     code = "later-contract"
     label = "契約期間と不一致"
@@ -140,7 +145,10 @@ class LaterContracts(RecordRule):
 
 
 class LeftSubcontractors(RecordRule):
-    """A subcontractor has left while its contractor stays, so no certificate of the contractor covers it yet."""
+    """A rule that finds recently ended subcontracts whose main contractor continues.
+
+    No certificate of data return or disposal from the main contractor covers the subcontractor yet.
+    """
 
     code = "left-subcontractor"
     label = "再委託の終了"
@@ -187,7 +195,9 @@ class LeftSubcontractors(RecordRule):
 
 
 class DemandedReturns(RecordRule):
-    """A provision is over whose recipient was told to return or destroy the data (法第70条)."""
+    """A rule that finds recently ended provisions whose recipient was required to return or destroy the data
+    (法第70条).
+    """
 
     code = "demanded-return"
     label = "返還・廃棄が未確認"
@@ -200,7 +210,7 @@ class DemandedReturns(RecordRule):
     def rows(self, day: date) -> QuerySet:
         versions = ProvisionVersion.objects.filter(is_superseded=False)
         later = versions.filter(provision=OuterRef("provision"), valid_from__gt=OuterRef("valid_from"))
-        # The editor takes the measures as a text, so the interview's answer is not on every sheet.
+        # Search the text: the measures can be entered as free text, so not every sheet has the interview's answer.
         is_demanded = Q(demanded_measures__contains="返還") | Q(demanded_measures__contains="廃棄")
         over = versions.filter(is_demanded, ~Exists(later), valid_to__gt=day - RECENT, valid_to__lte=day)
         return over.exclude(status=Status.MIGRATED)
@@ -208,7 +218,7 @@ class DemandedReturns(RecordRule):
     def misfits(self, rows: Sequence[ProvisionVersion], day: date) -> Iterator[Inconsistency]:
         cause = Cause(self.code, "返還・廃棄が未確認の外部提供")
         for row in rows:
-            # The day of a single answer does not say when its use ends.
+            # The date of a one-off provision does not say when the recipient stops using the data.
             if row.last_day is None or row.valid_from == row.last_day:
                 continue
             words = (

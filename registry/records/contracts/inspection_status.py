@@ -1,4 +1,4 @@
-"""The 実地検査 of a fiscal year by department, as the list of inspections shows it."""
+"""Counts a fiscal year's on-site inspections (実地検査) by department, matching the inspection list."""
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass
@@ -26,8 +26,9 @@ from registry.records.models import OutsourcingVersion
 
 @dataclass(frozen=True)
 class InspectionStatus:
-    """It counts the contracts in force in the year up to the day; `due` is the sum of the other three.
+    """Inspection counts for the contracts that were in force in a fiscal year, up to a given day.
 
+    due   the sum of `done`, `open` and `overdue`
     done  inspected in the year, or confirmed by a written report that replaces the visit
     """
 
@@ -38,12 +39,15 @@ class InspectionStatus:
 
     @property
     def state(self) -> str:
-        """The worst state among the contracts."""
+        """The worst inspection state among the counted contracts: overdue, open, done, or else not applicable."""
         return next((one for one in (OVERDUE, OPEN, DONE) if getattr(self, one).count), NOT_APPLICABLE)
 
 
 def inspection_status(year: int, day: date) -> dict[int | None, InspectionStatus]:
-    """For each department that exists on `day_within(year, day)`, and for `WARD`."""
+    """Return a dict from department pk to its inspection counts for the fiscal year.
+
+    It covers the departments that exist on `day_within(year, day)`. The key `WARD` has the total.
+    """
     day = day_within(year, day)
     lineage, path = Lineage(day), reverse("inspection_list")
     counts: dict[int | None, Counter[str]] = defaultdict(Counter)
@@ -63,7 +67,9 @@ def inspection_status(year: int, day: date) -> dict[int | None, InspectionStatus
 
 
 def state_in_year(one: Inspection, day: date) -> str:
-    """In the fiscal year of `day`, as of that day."""
+    """Return whether the inspection is DONE, OPEN, OVERDUE or NOT_APPLICABLE in the fiscal year of
+    `day`, as of `day`.
+    """
     year = fiscal_year.of(day)
     if one.last_on and fiscal_year.of(one.last_on) == year:
         return DONE
@@ -75,6 +81,9 @@ def state_in_year(one: Inspection, day: date) -> str:
 
 
 def departments_of(one: Inspection, lineage: Lineage) -> list[int]:
-    """Who answers for the contract. After a split it is the part that got its activity, else every part."""
+    """Return the pks of the departments responsible for the inspected contract.
+
+    After a department splits, that is the part that got the contract's activity, or else every part.
+    """
     heirs = lineage.heirs(one.owner)
     return [one.activity_owner] if one.activity_owner in heirs and one.activity_owner else heirs

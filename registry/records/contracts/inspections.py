@@ -31,7 +31,7 @@ INSPECTED = {False: "未実施", True: "実施済"}
 
 @dataclass(frozen=True)
 class Inspection:
-    """The next inspection of an outsourcing; `record` is the key of its version in force."""
+    """The next on-site inspection of an outsourcing. `record` is the pk of the outsourcing's version in force."""
 
     record: int
     title: str
@@ -47,24 +47,24 @@ class Inspection:
 
     @property
     def deadline(self) -> date | None:
-        """A company that has left owes no inspection that would have been due later."""
+        """The inspection's due date, or None if the contractor left before that date."""
         if self.is_over and self.due_on > self.company_until:
             return None
         return self.due_on
 
     @property
     def url(self) -> str:
-        """The supervision entries of the outsourcing."""
+        """The URL of the outsourcing's supervision entries."""
         return reverse("supervision", args=[OUTSOURCING, self.record])
 
     @property
     def add_url(self) -> str:
-        """Where the inspection is entered."""
+        """The URL of the form for recording the inspection."""
         return f"{reverse('add_supervision', args=[OUTSOURCING, self.record])}?kind={INSPECTION}"
 
 
 def of_current_companies(entries: QuerySet, periods: Mapping[int, list[CompanyPeriod]], day: date) -> QuerySet:
-    """Narrow supervision entries to those of the companies that have their contracts on `day`."""
+    """Narrow supervision entries to those about the company that has each contract on `day`."""
     facts = entries.filter(outsourcing__in=list(periods)).values_list("pk", "outsourcing", "contract_version", "on")
     of_others = [
         key
@@ -75,9 +75,9 @@ def of_current_companies(entries: QuerySet, periods: Mapping[int, list[CompanyPe
 
 
 class InspectionDays:
-    """Builds expressions over an outsourcing's version, for the company that has the contract on `day`.
+    """Builds ORM expressions for the inspection dates of an outsourcing version.
 
-    With `company_day` it is the company of that day, whose visits still count until `day`.
+    They apply to the company that has the contract on `company_day` (default: `day`), and count its visits until `day`.
     """
 
     def __init__(self, day: date, company_day: date | None = None) -> None:
@@ -86,14 +86,21 @@ class InspectionDays:
         self._company_day = company_day or day
 
     def last_on(self) -> Subquery:
-        """Return the last visit, here or in the former register; NULL for none."""
-        never = Value(date.min)  # the engines differ on the greatest of a day and NULL
+        """Return a subquery for the date of the last inspection, whether entered or imported.
+
+        It is NULL if there was none.
+        """
+        never = Value(date.min)  # databases disagree on GREATEST(date, NULL)
         entered = Coalesce(Subquery(self._visits.order_by("-on").values("on")[:1]), never)
         imported = Case(When(last_inspected_on__lte=self.day, then="last_inspected_on"), default=never)
         return self._of_first_version(NullIf(Greatest(entered, imported), never))
 
     def due_on(self) -> Coalesce:
-        """Return the day a year after the last visit, or else after the migration or the company's start."""
+        """Return an expression for the due date of the next inspection, a year after the last one.
+
+        With no inspection yet, it is a year after the migration or the company's start. Unless the record was migrated,
+        that first due date is no later than the end of the term.
+        """
         term_ends = Cast(Coalesce(NullIf("period_to__end", Value("")), Value(date.max.isoformat())), DateField())
         first_due = Case(
             When(proposal__migrated_on__isnull=False, then=YearAfter(Greatest("valid_from", "proposal__migrated_on"))),
@@ -124,19 +131,25 @@ class InspectionDays:
         return versions.filter(outsourcing=OuterRef("outsourcing")).exclude(pk__in=of_others)
 
     def _of_first_version(self, day: Expression) -> Subquery:
-        """Only the first version can be a migrated one."""
+        """Return a subquery that evaluates `day` on the company's first version, the only one that can be migrated."""
         return Subquery(self._versions.order_by("valid_from", "pk").values(day=day)[:1], output_field=DateField())
 
 
 def next_inspections(records: Any, day: date) -> list[Inspection]:
-    """Return those of the versions in `records` that are in force on `day`, the most pressing first."""
+    """Return the next inspection of each version in `records` that is in force on `day`, earliest due date first.
+
+    The list is empty for a day before the Act applies.
+    """
     if not is_under_act(day):
         return []
     return _by_deadline(_read(records.as_of(day), InspectionDays(day)))
 
 
 def inspections_of_year(records: QuerySet, day: date) -> list[Inspection]:
-    """Return the same together with those of the companies that have left their contracts in the fiscal year."""
+    """Return the next inspections for all companies that had a contract in the fiscal year up to `day`.
+
+    Companies that left during the year are included. The list is empty for a day before the Act applies.
+    """
     if not is_under_act(day):
         return []
     year_begins = fiscal_year.first_day(fiscal_year.of(day))
@@ -176,7 +189,7 @@ def _read(records: QuerySet, days: InspectionDays) -> list[Inspection]:
 
 
 def overdue_inspections(records: Any, day: date) -> list[Inspection]:
-    """Those whose last day lies before `day`."""
+    """Return the inspections of `records` that were due before `day` and are not done."""
     return [one for one in next_inspections(records, day) if one.due_on < day]
 
 

@@ -1,4 +1,4 @@
-"""A new contract's sheet is copied with the days on which subcontracts were permitted under the contract before it."""
+"""Finds subcontracting consent dates that are missing, or that a new contract's sheet copied from the previous one."""
 
 from datetime import date
 
@@ -7,7 +7,7 @@ from registry.records.models import OutsourcingVersion, Renewal
 
 
 def copied_consents(record: OutsourcingVersion) -> list[dict[str, str]]:
-    """Return the rows of 再委託 whose 承諾日 was given under an earlier contract."""
+    """Return the subcontract rows (再委託) whose consent date (承諾日) was copied from an earlier contract."""
     first_day = record.contract_from.start
     if first_day is None or not record.is_change or record.contract_renewal == Renewal.AUTOMATIC:
         return []
@@ -26,7 +26,7 @@ def _is_of_contract_before(sheet: OutsourcingVersion, first_day: date) -> bool:
 
 
 def open_consents(record: OutsourcingVersion) -> dict[str, int]:
-    """Return the positions of the rows that lack this contract's 承諾日, by the name under which it is asked."""
+    """Return a dict from form field name to row index for the subcontracts with no consent date under this contract."""
     copied = copied_consents(record)
     return {
         f"permitted_on_{position}": position

@@ -1,4 +1,4 @@
-"""The work that a partner does, or did, as a subcontractor (再委託先). A sheet has only its name."""
+"""Finds the outsourcings in which a partner is or was a subcontractor (再委託先). Sheets store only its name."""
 
 from datetime import date
 

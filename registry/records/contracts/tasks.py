@@ -24,7 +24,7 @@ from registry.records.sheets.kinds import OUTSOURCING
 
 @dataclass(frozen=True)
 class DueContracts:
-    """It holds one department's contracts, the earliest first, and the batch in which they are marked."""
+    """One department's contracts that are due for renewal, earliest first, and its open renewal batch, if any."""
 
     department: Department
     contracts: list[yearly_contracts.Contract]
@@ -47,7 +47,7 @@ def _not_with_the_head(due: DueContracts) -> DueContracts:
 
 @register
 class ContractsToRenew(TaskSource):
-    """One task for each department, however many contracts it has."""
+    """The task of renewing expiring contracts. Each department gets one task, however many contracts it has."""
 
     code = "renewals"
     title = "期間が満了する契約"
@@ -95,7 +95,10 @@ class ContractsToRenew(TaskSource):
 
 @register
 class EmptyRenewals(TaskSource):
-    """The batch's contracts were changed or ended in another way, so `ContractsToRenew` no longer leads to it."""
+    """The task of withdrawing a draft renewal batch that has no contracts left to renew.
+
+    Its contracts were changed or ended in another way, so `ContractsToRenew` does not link to the batch.
+    """
 
     code = "empty_renewals"
     title = "対象の契約がない年度更新"
@@ -136,7 +139,10 @@ class RenewalsToApprove(TaskSource):
 
 @register
 class Inspections(TaskSource):
-    """In the calendar from the start, and a task from a month before its day."""
+    """The task of inspecting a contractor on site.
+
+    It is always in the calendar, and becomes a task a month before it is due.
+    """
 
     code = "inspections"
     title = "実地検査が必要な外部委託"
@@ -152,7 +158,7 @@ class Inspections(TaskSource):
     calendar = Calendar("inspections", "委託先の実地検査", 130)
     is_computed = True
     memo = code
-    kept_with = code  # only a write to an outsourcing renews it
+    kept_with = code  # only a write to an outsourcing invalidates the cached result
     queryset = models.OutsourcingVersion.objects.all()
 
     def read(self, rows: QuerySet) -> list[Inspection]:

@@ -1,4 +1,4 @@
-"""The contracts that a department has to renew (年度更新), and when each of them runs out."""
+"""Queries for the yearly renewal (年度更新): which contracts a department must renew, and when each expires."""
 
 from collections.abc import Collection, Iterable, Mapping
 from copy import copy
@@ -42,40 +42,45 @@ _YEAR, _DAY = timedelta(days=365), timedelta(days=1)
 
 @dataclass(frozen=True)
 class Contract:
-    """The latest version of an outsourcing, with the last day of its present contract."""
+    """The latest version of an outsourcing, with the last day of its current contract."""
 
     record: OutsourcingVersion
     last_day: date
 
     @property
     def title(self) -> str:
-        """A migrated record may have no subject."""
+        """The contract's subject, or the record's name if it has none, as may happen with a migrated record."""
         return self.record.subject or str(self.record)
 
     @property
     def is_assumed(self) -> bool:
-        """Whether the sheet names no such day, and it is the end of the fiscal year."""
+        """Whether `last_day` is assumed to be the end of the fiscal year, because the sheet does not
+        state that date.
+        """
         return self.last_day not in (self.record.contract_to.end, self.record.last_day)
 
     @property
     def next_period(self) -> tuple[date, date]:
-        """The first and the last day of the following year."""
+        """The first and last day of the one-year term that follows the current contract."""
         first = self.last_day + _DAY
         return first, date(first.year + 1, first.month, 1) + (first.day - 2) * _DAY
 
 
 def candidates(day: date) -> QuerySet[OutsourcingVersion]:
-    """What `due` chooses from: not over for a year, and neither followed, being changed nor said to end."""
+    """Return the outsourcing versions that may be due for renewal around `day`; `due` narrows them further.
+
+    Excluded are versions that ended over a year ago, have a change or an end filed, or are confirmed to end.
+    """
     return _running_out(day).filter(~is_followed(OutsourcingVersion))
 
 
 def pending(day: date) -> QuerySet[OutsourcingVersion]:
-    """Those that have left the task 年度更新 for an undecided change or end, or for the head's approval."""
+    """Return the expiring outsourcing versions whose change or end is undecided, or whose renewal awaits approval."""
     return _running_out(day).filter(is_requested())
 
 
 def is_requested() -> Q:
-    """Return the condition that a version's change or end is undecided, or that its renewal awaits the head."""
+    """Return a filter for versions whose change or end is undecided, or whose renewal awaits the department head."""
     undecided = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), status__in=UNDECIDED, valid_from=None)
     lines = RenewalLine.objects.filter(record=OuterRef("pk"), batch__status=BatchStatus.AWAITING_HEAD)
     awaits_head = Exists(lines.exclude(choice=RenewalChoice.NONE)) & ~is_followed(OutsourcingVersion)
@@ -83,7 +88,7 @@ def is_requested() -> Q:
 
 
 def undecided(records: Iterable[OutsourcingVersion], day: date) -> set[int]:
-    """Return the keys of those records whose renewal or end is still to be entered or decided."""
+    """Return the pks of the expiring `records` whose renewal or end has not yet been entered or decided."""
     if not features.is_on("renew_contracts"):
         return set()
     keys = [contract.record.pk for contract in with_last_days(records, day)]
@@ -91,7 +96,10 @@ def undecided(records: Iterable[OutsourcingVersion], day: date) -> set[int]:
 
 
 def may_run_out(record: OutsourcingVersion, day: date) -> bool:
-    """Return False where the record's own days keep it out of `candidates` and `pending`."""
+    """Return whether the record's own fields allow it to be due for renewal, without a query.
+
+    False means that it is in neither `candidates` nor `pending`.
+    """
     if record.valid_from is None or record.contract_renewal == Renewal.NONE:
         return False
     if (record.valid_to or date.max) <= day - _YEAR:
@@ -107,7 +115,7 @@ def _running_out(day: date) -> QuerySet[OutsourcingVersion]:
         | Q(valid_to__lte=until + _DAY)
         | Q(contract_to__end__gte=since.isoformat(), contract_to__end__lte=until.isoformat())
     )
-    # What was over when it was migrated is asked of nobody.
+    # A record that had already ended when it was migrated needs no renewal.
     lasted = Q(valid_to__gt=since) & (Q(proposal__migrated_on=None) | Q(proposal__migrated_on__lt=F("valid_to")))
     answers = PeriodEnd.objects.filter(outsourcingversion=OuterRef("pk"), until=OuterRef("valid_to"))
     return OutsourcingVersion.objects.filter(
@@ -120,7 +128,10 @@ def _running_out(day: date) -> QuerySet[OutsourcingVersion]:
 
 
 def runs_out_for_renewal(day: date) -> Q:
-    """Outsourcings whose own period ends soon, and which say that they are renewed or end with the fiscal year."""
+    """Return a filter for outsourcings whose period ends soon and that are likely to be renewed.
+
+    They are marked as renewing yearly or automatically, or have no such setting and end with the fiscal year.
+    """
     last_day = fiscal_year.last_day(fiscal_year.of(day))
     lasts = Q(contract_to__end="") | Q(contract_to__end__gte=last_day.isoformat())
     seems_yearly = Q(lasts, contract_renewal="", valid_to=last_day + _DAY)
@@ -130,21 +141,27 @@ def runs_out_for_renewal(day: date) -> Q:
 
 
 def due(rows: QuerySet[OutsourcingVersion], day: date) -> list[Contract]:
-    """Of the `candidates` in `rows`, those that run out soon or have done so, the earliest first; one query."""
+    """Return a Contract for each of `rows` that expires soon or has expired, earliest first, in one query.
+
+    `rows` should come from `candidates`.
+    """
     return with_last_days(rows.select_related("proposal__department__parent", "transferred_to__parent"), day)
 
 
 def with_last_days(records: Iterable[OutsourcingVersion], day: date) -> list[Contract]:
-    """The same of records that are read already."""
+    """Return a Contract for each already loaded record that expires soon or has expired, earliest first."""
     found = [Contract(record, last) for record in records if (last := _last_day(record, day))]
     return sorted(found, key=lambda one: (one.last_day, one.record.activity_number, one.record.pk))
 
 
 def _last_day(record: Any, day: date) -> date | None:
-    """None while it is far, and where nothing says that the contract is a yearly one."""
+    """Return the last day of the record's current contract, for the yearly renewal.
+
+    Returns None if that day is unknown or more than `AHEAD` away, or if nothing suggests a yearly contract.
+    """
     named = None if record.contract_renewal == Renewal.AUTOMATIC else record.contract_to.end
     if named is not None and named < max(record.valid_from, day - _YEAR):
-        named = None  # of an earlier contract: nobody kept the sheet up to date
+        named = None  # the date is an earlier contract's: the sheet was never updated
     if named is None and record.contract_renewal == Renewal.YEARLY:
         named = _end_of_year(record, day)
     last: date | None = min(filter(None, (named, record.last_day)), default=None)
@@ -164,20 +181,26 @@ def _ends_a_year(day: date) -> bool:
 
 
 def contracts_of(department: Department, day: date) -> list[Contract]:
-    """Those of a department, and of the ones whose work it took over."""
+    """Return the contracts due for renewal in the department and in the departments whose work it took over."""
     owned = OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day))
     return due(candidates(day).filter(owned), day)
 
 
 def awaiting_renewal(record: RecordVersion, day: date) -> Contract | None:
-    """Return the contract of any version of an outsourcing, if its 年度更新 is due."""
+    """Return the Contract of the record's outsourcing if its yearly renewal (年度更新) is due, else None.
+
+    `record` may be any version of the outsourcing.
+    """
     if not (isinstance(record, OutsourcingVersion) and record.outsourcing_id and features.is_on("renew_contracts")):
         return None
     return next(iter(due(candidates(day).filter(outsourcing=record.outsourcing_id), day)), None)
 
 
 def possible_successors(contracts: Collection[Contract]) -> dict[int, OutsourcingVersion]:
-    """Return, by record, a new outsourcing of the same 業務 that begins when the renewal would run; one query."""
+    """Return a dict from record pk to a new outsourcing that may replace that contract, in one query.
+
+    Such an outsourcing has the same activity and starts during the contract's next term.
+    """
     is_live = Q(valid_from__isnull=False, is_superseded=False) | Q(valid_from=None, status__in=UNDECIDED)
     activities = {contract.record.activity_id for contract in contracts} - {None}
     rows = OutsourcingVersion.objects.filter(is_live, activity__in=activities, replaces=None, is_called_off=False)
@@ -192,7 +215,7 @@ def possible_successors(contracts: Collection[Contract]) -> dict[int, Outsourcin
 
 
 def under_way(department: Department, day: date) -> list[OutsourcingVersion]:
-    """The undecided changes and ends of its contracts that would be due without them."""
+    """Return the undecided changes and ends of the department's contracts that would otherwise be due for renewal."""
     owned = OutsourcingVersion.objects.filter(OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day)))
     rows = OutsourcingVersion.objects.filter(~is_held(), replaces__in=owned, valid_from=None, status__in=UNDECIDED)
     rows = rows.exclude(replaces__contract_renewal=Renewal.NONE).select_related("proposal", "replaces__proposal")
@@ -200,7 +223,10 @@ def under_way(department: Department, day: date) -> list[OutsourcingVersion]:
 
 
 def open_batch(department: Department, day: date) -> RenewalBatch | None:
-    """The batch that it works on. After a merger or split there may be several: its own, then the earlier."""
+    """Return the department's renewal batch that is a draft or awaits approval, or None.
+
+    After a merger or split there may be several. Its own batch is preferred, then the oldest batch of a predecessor.
+    """
     batches = list(RenewalBatch.objects.filter(status__in=OPEN).order_by("pk"))
     if own := next((batch for batch in batches if batch.department_id == department.pk), None):
         return own
@@ -209,7 +235,7 @@ def open_batch(department: Department, day: date) -> RenewalBatch | None:
 
 
 def marked_lines(batch: RenewalBatch) -> list[RenewalLine]:
-    """The lines with a choice, in the order of the table."""
+    """Return the batch's lines that have a choice (renew, change or end), in the order of the renewal table."""
     lines = batch.lines.exclude(choice=RenewalChoice.NONE).select_related(
         "proposal", "linkage", "record__proposal__department__parent", "record__transferred_to__parent"
     )
@@ -217,7 +243,10 @@ def marked_lines(batch: RenewalBatch) -> list[RenewalLine]:
 
 
 def with_drafts(rows: Iterable[RenewalLine]) -> list[RenewalLine]:
-    """Give each 変更 its draft, which is where its term and its number are kept from then on."""
+    """Return the lines as a list, with `draft` set on each line marked as a change (変更).
+
+    Such a line takes its term and contract number from the draft, which is where they are stored once it exists.
+    """
     lines = list(rows)
     changes = {(line.proposal_id, line.record_id): line for line in lines if line.choice == RenewalChoice.CHANGE}
     drafts = OutsourcingVersion.objects.filter(is_held(), proposal__in=[key for key, _ in changes], status=Status.DRAFT)
@@ -231,7 +260,7 @@ def with_drafts(rows: Iterable[RenewalLine]) -> list[RenewalLine]:
 
 
 def holding_batch(proposal: Proposal, records: Iterable[RecordVersion]) -> RenewalBatch | None:
-    """Return the 年度更新 with which this draft goes to the head."""
+    """Return the open renewal batch with which this draft proposal goes to the department head, or None."""
     if not any(isinstance(record, OutsourcingVersion) and record.is_change for record in records):
         return None
     line = holding_lines().filter(proposal=proposal).select_related("batch").first()
@@ -239,7 +268,10 @@ def holding_batch(proposal: Proposal, records: Iterable[RecordVersion]) -> Renew
 
 
 def approval_in_batch(proposal: Proposal) -> list[Line]:
-    """Return the head's approval of a proposal that a 年度更新 has submitted."""
+    """Return the summary line on the department head's approval of the renewal batch that submitted the proposal.
+
+    The list is empty if no approved batch contains the proposal.
+    """
     batches = RenewalBatch.objects.filter(lines__proposal=proposal).select_related("approved_by")
     batch = batches.first()
     if batch is None or batch.approved_by is None or batch.approved_on is None:
@@ -248,7 +280,7 @@ def approval_in_batch(proposal: Proposal) -> list[Line]:
 
 
 def entered_changes(line: RenewalLine) -> list[ChangedFact]:
-    """Return what its draft changes besides the term, on every sheet that the approval submits."""
+    """Return the changes, other than the new term, on all sheets of the renewal line's draft proposal."""
     sheets = line.draft.proposal.records() if line.draft else []
     return [change for sheet in sheets for change in _entered_on(sheet, line)]
 
@@ -266,7 +298,7 @@ def _entered_on(sheet: RecordVersion, line: RenewalLine) -> list[ChangedFact]:
 
 
 def later_outcomes(lines: Collection[RenewalLine]) -> dict[int, str]:
-    """Return, by line, why the sheet that its approval made will never be in force."""
+    """Return a dict from line pk to the reason why the sheet created by its approval will never take effect."""
     filed = {(line.proposal_id, line.record.outsourcing_id): line.pk for line in lines if line.proposal_id}
     in_its_place = OutsourcingVersion.objects.filter(
         outsourcing=OuterRef("outsourcing"), valid_from=OuterRef("valid_from"), is_superseded=False
@@ -283,9 +315,9 @@ def later_outcomes(lines: Collection[RenewalLine]) -> dict[int, str]:
 
 
 def note_exclusions(lines: Collection[RenewalLine], department: Department, day: date) -> None:
-    """Set, without saving, why each line can no longer be approved for `department`; empty where it can.
+    """Set each line's `exclusion` to the reason why it cannot be approved for `department`, or to "". Does not save.
 
-    A link that has had a procedure of its own meanwhile, or whose sheet was taken out of the draft, is left out.
+    A line also loses its linkage if that was filed separately meanwhile, or its sheet was removed from the draft.
     """
     linkages = linkages_of({line.record: line.last_day for line in lines if line.linkage_id}).offered
     last_days = {one.record.pk: one.last_day for one in contracts_of(department, day)}
@@ -305,7 +337,10 @@ def note_exclusions(lines: Collection[RenewalLine], department: Department, day:
 
 
 def coming_changes(starts: Mapping[OutsourcingVersion, date], day: date) -> dict[int, list[ChangedFact]]:
-    """By record, what the sheet that follows it on that first day would print otherwise, where there is any."""
+    """Return a dict from record pk to the facts that would differ on the record's next sheet.
+
+    `starts` gives the first day of each next sheet. Records with no outdated facts are omitted.
+    """
     sheets = [copy(record) for record in starts]
     for sheet, (record, first) in zip(sheets, starts.items(), strict=True):
         sheet.pk, sheet.replaces, sheet.valid_from = None, record, None
@@ -315,19 +350,25 @@ def coming_changes(starts: Mapping[OutsourcingVersion, date], day: date) -> dict
 
 
 def changes_of(lines: Iterable[RenewalLine], day: date) -> dict[int, list[ChangedFact]]:
-    """The same for the lines that get a new sheet, and what was entered on those that have one."""
+    """Return a dict from record pk to the changes that approving its renewal line would make.
+
+    These are the updated facts for a line without a draft, and the entered changes for a line with one.
+    """
     going_on = [line for line in lines if line.choice != RenewalChoice.END and not line.exclusion]
     found = coming_changes({line.record: line.starts_on for line in going_on if line.starts_on and not line.draft}, day)
     return found | {line.record_id: entered_changes(line) for line in going_on if line.draft}
 
 
 def digest(shown: object) -> str:
-    """For a page to say what it showed."""
+    """Return a short checksum of `shown`, so that a submitted page can identify the data that it displayed."""
     return f"{crc32(repr(shown).encode()):08x}"
 
 
 def version_part(line: RenewalLine, changes: Mapping[int, list[ChangedFact]]) -> str:
-    """A line's key where it is left out, that with a digest where its new sheet changes, else empty."""
+    """Return the renewal line's part of the token by which a stale approval page is detected.
+
+    It is the pk for an excluded line, "pk.digest" for a line with changes, a draft or a linkage, and otherwise "".
+    """
     found = changes.get(line.record_id)
     if not line.exclusion and (found or line.draft or line.takes_linkage):
         return f"{line.pk}.{digest([found, line.starts_on, line.ends_on, line.linkage_id])}"
@@ -337,6 +378,9 @@ def version_part(line: RenewalLine, changes: Mapping[int, list[ChangedFact]]) ->
 def version_of(
     batch: RenewalBatch, lines: Collection[RenewalLine], changes: Mapping[int, list[ChangedFact]] | None = None
 ) -> str:
-    """What the head has seen: the batch as it was saved, which of its lines are left out, and their `changes_of`."""
+    """Return a token for the batch as the department head sees it, by which a stale approval page is detected.
+
+    It covers the batch's `lock`, which lines are excluded, and their `changes_of`.
+    """
     changes = changes_of(lines, timezone.localdate()) if changes is None else changes
     return "-".join([str(batch.lock), *filter(None, (version_part(line, changes) for line in lines))])

@@ -1,4 +1,4 @@
-"""A proposal is checked, corrected and reviewed on its sheets, and a 変更 starts on the sheet in force.
+"""The on-screen sheets on which a proposal is checked, corrected and reviewed, and on which a change (変更) starts.
 
-Start at `sheets.py`, which reads the sheet, and `question_groups.py`, which says what each 変更 link asks.
+Start at `sheets.py`, which reads the sheet, and `question_groups.py`, which finds the questions behind each edit link.
 """

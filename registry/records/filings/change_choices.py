@@ -1,4 +1,4 @@
-"""The 記録票 that the home's 登録した内容を変更する offers."""
+"""Lists the records (記録票) for the home page's "change a registration" (登録した内容を変更する)."""
 
 from django.urls import reverse
 
@@ -28,6 +28,6 @@ def _choices(kind: RecordKind, user: User) -> list[tuple[str, str]]:
 
 
 def _name_of(record: RecordVersion, kind: RecordKind) -> str:
-    """One 業務 may have several records of a kind, which differ in the other party."""
+    """Return the record's title followed by its other party, which distinguishes records of the same activity."""
     other = getattr(record, kind.counterpart[-1])
     return f"{record.shown_title}（{other}）" if other else record.shown_title

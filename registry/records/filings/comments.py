@@ -1,4 +1,4 @@
-"""Where the comments on a proposal stand, and whether their cells have changed since."""
+"""Places a proposal's review comments on its tabs, and detects whether the commented cells have changed since."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
@@ -15,7 +15,7 @@ from registry.records.review.commenting import places_of, reason_lines
 from registry.records.review.services.comments import Part
 from registry.records.sheets.kinds import kind_of
 
-OWN = "filing-"  # begins the key of a line that the proposal says of itself
+OWN = "filing-"  # key prefix for the proposal's own lines, such as its title
 
 
 def _field_wordings(part: Part) -> dict[str, str]:
@@ -23,9 +23,9 @@ def _field_wordings(part: Part) -> dict[str, str]:
 
 
 def wordings_of(part: Part, fields: Mapping[str, str] | None = None) -> dict[str, str]:
-    """Return what it says under each name that a comment can have: of a field, a cell or a choice.
+    """Return a dict from each name that a comment can refer to (a field, cell or choice) to its current text in `part`.
 
-    A cell that is named after its first field says all that it prints.
+    If a cell has the same name as its first field, the entry is the whole cell's text.
     """
     texts = dict(_field_wordings(part) if fields is None else fields)
     if not isinstance(part, RecordVersion) or part.is_end:
@@ -43,7 +43,10 @@ def wordings_of(part: Part, fields: Mapping[str, str] | None = None) -> dict[str
 
 
 def without_other_mends(text: str, comment: ReviewComment, part: Part, told: Iterable[ReviewComment]) -> list[str]:
-    """Return its lines, but for the sentences of choices that have a comment of their own: they answer that one."""
+    """Return the lines of `text`, except the sentences of choices that have a separate comment in `told`.
+
+    Changing such a sentence answers that other comment, not `comment`.
+    """
     sentences: set[str] = set()
     if isinstance(part, RecordVersion):
         commented = {other.field for other in told if other != comment and other.is_about(part)}
@@ -56,7 +59,10 @@ def without_other_mends(text: str, comment: ReviewComment, part: Part, told: Ite
 def place_comments(
     proposal: Proposal, parts: Sequence[RecordVersion | Paper], comments: Iterable[ReviewComment]
 ) -> list[PlacedComment]:
-    """`parts` are the tabs. Nobody can answer for a sheet or paper that was removed, so its comments go."""
+    """Return each comment with its tab, field and links, and whether the commented text has changed.
+
+    `parts` are the sheets and papers in tab order. Comments on a removed part are dropped, as nobody can answer them.
+    """
     numbers: dict[Part, int] = {part: number for number, part in enumerate(parts, start=1)}
     comments = list(comments)
     told = [comment for comment in comments if comment.state in (CommentState.OPEN, CommentState.DONE)]
@@ -64,7 +70,7 @@ def place_comments(
     wordings = cache(lambda part: wordings_of(part, fields(part)))
 
     def has_changed(comment: ReviewComment, part: Part) -> bool:
-        # Up to 0.8.0 a comment kept the wording of one field, also where its cell prints more.
+        # Up to 0.8.0 a comment stored the text of one field, even if its cell prints several.
         is_ticked = comment.state == CommentState.DONE and not comment.reply
         if not is_ticked and fields(part).get(comment.field) == comment.wording:
             return False
@@ -104,6 +110,6 @@ def _edit_url(part: Part, field: str) -> str:
 
 
 def own_reason(proposal: Proposal, comments: Iterable[ReviewComment]) -> str:
-    """Return the reason of the 差戻し without the lines that only repeat the comments."""
+    """Return the reason why the proposal was returned (差戻し), without the lines that only repeat the comments."""
     repeated = {SEE_COMMENTS, *reason_lines(comments).splitlines()}
     return "\n".join(line for line in proposal.return_reason.splitlines() if line not in repeated).strip()

@@ -1,4 +1,4 @@
-"""The checks of a proposal as its one list of findings, each at the lines that can settle it."""
+"""Converts a proposal's check results into one list of findings, each linked to the lines where it can be fixed."""
 
 from collections.abc import Iterator, Sequence
 
@@ -8,11 +8,14 @@ from registry.records.models import Paper, RecordVersion
 from registry.records.review.checks.places import CLAUSES_FIELD, notes, places
 from registry.records.review.checks.running import Checked, Checks
 
-_MISSING = "F1"  # an empty cell says so itself
+_MISSING = "F1"  # not marked on the sheet, where an empty cell already shows it
 
 
 def findings_of(checks: Checks, parts: Sequence[RecordVersion | Paper]) -> list[Finding]:
-    """`parts` are the tabs."""
+    """Return the proposal's check results and newly unconfirmed answers as findings.
+
+    `parts` are the sheets and papers in tab order.
+    """
     found = [_finding(result, checks, parts) for result in checks.found]
     return found + [Finding(answer.label, "", Level.UNCONFIRMED, url=answer.url) for answer in checks.newly_unconfirmed]
 

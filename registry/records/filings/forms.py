@@ -1,4 +1,4 @@
-"""The forms of one cell: its questions, the day and reason of a 変更."""
+"""Forms for editing one cell of a sheet, and for starting a change (変更) with its date and reason."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -37,7 +37,10 @@ _FROM_THIS_DAY = "この日から、変更後の内容になります。"
 
 
 def _is_coming_start(record: RecordVersion) -> bool:
-    """A change from a later day would leave the record in force from this one."""
+    """Return whether the version takes effect in the future, on the start date written on its sheet.
+
+    A change from a later day would not postpone that start: the record would still be in force from this date.
+    """
     if record.valid_from is None or record.valid_from <= timezone.localdate():
         return False
     first = record.linked_on if isinstance(record, LinkageVersion) else cast(WithPeriod, record).first_day
@@ -45,7 +48,11 @@ def _is_coming_start(record: RecordVersion) -> bool:
 
 
 class CellForm:
-    """The questions of a topic. Where they change the items, 要配慮個人情報 and 特定個人情報 are asked anew."""
+    """The form for the questions behind one edit link of a sheet (a `Topic`).
+
+    If the data items change, it asks again about sensitive information (要配慮個人情報) and My Number data
+    (特定個人情報).
+    """
 
     def __init__(
         self, data: QueryDict | None, record: RecordVersion, topic: Topic, records: Sequence[RecordVersion] = ()
@@ -100,7 +107,7 @@ class CellForm:
 
     @property
     def single_field(self) -> forms.BoundField | None:
-        """Return its only field, if that fits into the cell."""
+        """The form's only field, if it is a text input that can be edited inside the cell; otherwise None."""
         if len(self.page.names) != 1 or self.page.choices or self.pair.field:
             return None
         field = self.form[self.page.names[0]]
@@ -116,12 +123,12 @@ class CellForm:
         return {question: answer for question, answer in answers if answer != question.answer(self.record)}
 
     def is_valid(self) -> bool:
-        # A migrated sheet has no choices made, and mending one of its fields must not require them.
+        # A migrated sheet has no answers to the choices, and correcting one of its fields must not require them.
         if not self.page.is_valid(is_strict=not self.page.choices):
             return False
         if self.has_items:
             self._require_categories()
-        if PROVIDER in self.page.values:  # a refused save compares these with the stored row
+        if PROVIDER in self.page.values:  # after an edit conflict, these are compared with the stored row
             self.form.cleaned_data.update(self.page.values)
         self.pair.read(self.changed_values)
         return not self.form.errors
@@ -137,7 +144,10 @@ class CellForm:
 
 
 class ChangeForm(CellForm):
-    """A cell of an accepted record, the day and the reason. In the cell of the period, its first day is that day."""
+    """The form that starts a change to an accepted record: one cell's questions, the effective date and the reason.
+
+    In the period's cell, the period's first day serves as the effective date.
+    """
 
     def __init__(self, data: QueryDict | None, record: RecordVersion, topic: Topic, day: date | None) -> None:
         super().__init__(data, record, topic)
@@ -156,7 +166,11 @@ class ChangeForm(CellForm):
         fields["reason"] = textarea_field("変更の理由", rows=2)
 
     def _ask_day_in_period(self, day: date | None) -> None:
-        """A start that is still to come stays in its field."""
+        """Relabel the period's start fields so that they ask for the change's effective date, with `day` as the
+        default.
+
+        Does nothing if the record's start is still in the future, so that the start stays in its field.
+        """
         record = self.record
         if self.coming_start:
             return
@@ -187,7 +201,10 @@ class ChangeForm(CellForm):
 
     @property
     def values(self) -> dict[str, object]:
-        """Return what the clerk has said. The rest is that of the version in force on the day."""
+        """The values that the clerk changed, plus the period and data categories if the form has them.
+
+        All other values come from the version in force on the effective date.
+        """
         said = [*CATEGORIES, *_FIRST_DAYS, "period_to"]
         return self.changed_values | {name: value for name, value in self.page.values.items() if name in said}
 

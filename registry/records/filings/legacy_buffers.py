@@ -1,4 +1,4 @@
-"""Text that was left unsaved in the editor of all fields, which releases up to 1.0.0 had."""
+"""Recovers unsaved text from the whole-sheet editor of releases up to 1.0.0."""
 
 from copy import copy
 
@@ -14,9 +14,10 @@ from registry.records.sheets.kinds import kind_of
 
 
 def unsaved_text(user: User, record: RecordVersion) -> legacy_buffers.UnsavedText | None:
-    """Return what `user` typed, without the fields in which the sheet says the same.
+    """Return the unsaved text that `user` entered for the record in the old editor, or None if there is no buffer.
 
-    In 1.0.0 the editor opened only on the sheet's buffer, and a script kept what was typed on top of that.
+    Fields that match the stored sheet are omitted. In 1.0.0 the editor always opened on the sheet's buffer,
+    and a script autosaved further input separately.
     """
     buffer = buffering.find(user, record)
     if buffer is None:

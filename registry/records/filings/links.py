@@ -1,4 +1,4 @@
-"""Where a clerk corrects a part of a draft."""
+"""URLs of the pages on which a clerk edits each part of a draft."""
 
 from django.urls import reverse
 
@@ -8,14 +8,14 @@ from registry.records.states import Status
 
 
 def sheet_url(record: RecordVersion) -> str:
-    """Return the URL that leads to this sheet's tab of 回答の確認."""
+    """Return the URL of the record's tab on the answer review page (回答の確認)."""
     return reverse("open_sheet", args=[kind_of(record), record.pk])
 
 
 def question_url(record: RecordVersion, **query: str) -> str:
-    """Return the page of the questions that `query` names (see `question_groups.find_topic`).
+    """Return the URL for editing the record's questions that `query` selects (see `question_groups.find_topic`).
 
-    For an accepted record, that page starts a 変更.
+    For an accepted record, that page starts a change (変更).
     """
     if record.is_end:
         return part_url(record)

@@ -1,4 +1,4 @@
-"""A proposal as a filing: a tab for each 記録票 and each 資料, with its comments and findings."""
+"""Builds a proposal's review page: a tab for each record (記録票) and paper (資料), with comments and findings."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -18,7 +18,10 @@ from registry.records.states import Status
 
 
 def filing_of(checks: Checks, comments: Sequence[ReviewComment], submission: Sequence[Line], tab: str) -> Filing:
-    """The department edits a draft. In any other state, the reader is its reviewer."""
+    """Build the Filing that displays a proposal, with its tabs, comments and findings.
+
+    The tabs are editable while the proposal is a draft. In any other state they are open for a reviewer's comments.
+    """
     proposal = checks.reading.proposal
     records = list(checks.reading.records)
     papers = [reading.paper for reading in checks.reading.papers]
@@ -44,7 +47,10 @@ def filing_of(checks: Checks, comments: Sequence[ReviewComment], submission: Seq
 
 
 def _returns(proposal: Proposal) -> list[str]:
-    """The office never saw what a head gave back within the department."""
+    """Return the audit trail actions that count as returning the proposal, for its current reviewer.
+
+    Once it is submitted, a return by the department head is left out, because the office never saw that state.
+    """
     actions = ["return_proposal", "reopen_proposal"]
     return actions if proposal.status == Status.SUBMITTED else [*actions, "send_back_proposal"]
 

@@ -1,4 +1,6 @@
-"""What one 変更 link asks: the questions of a cell, of a field or of a check, or a single question."""
+"""Finds the questions that one edit link (変更) on a sheet opens: those of a cell, a field or a check,
+or a single one.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -10,11 +12,11 @@ from registry.records.interview.steps import applies
 from registry.records.models import RecordVersion
 from registry.records.sheets.kinds import LINKAGE, kind_of
 
-# A comment is stored under the name of a form's field, and these two are no columns.
+# A comment is stored under a form field's name. These two form fields have differently named model fields.
 _COLUMNS = {"criterion": "criterion_type", "contractor": "partner_name"}
-CHOICE = "choice-"  # begins the name of a comment on an answer that is no field
-CHANGE_DAY = "change_day"  # the name of a comment on the day of a 変更 that has no cell
-# Choices write their sentences into these fields, a line each.
+CHOICE = "choice-"  # name prefix of a comment on an answer that has no model field
+CHANGE_DAY = "change_day"  # name of a comment on a change's effective date, if no cell prints that
+# Fields into which the chosen answers write their sentences, one per line.
 SENTENCE_FIELDS = ("protection", "demanded_measures", "linkage_form")
 ITEM_FIELDS = frozenset({"items", "provided_items", "received_items", "kinds", "kinds_other"})
 
@@ -22,12 +24,12 @@ ITEM_FIELDS = frozenset({"items", "provided_items", "received_items", "kinds", "
 @dataclass(frozen=True)
 class Topic:
     questions: Sequence[Question]
-    cell: str  # to which saving leads back; empty for an answer that is not printed
-    label: str = ""  # empty where the cell's own label names it
-    only: str = ""  # the one field of its question that is asked
+    cell: str  # the cell to return to after saving; empty for an answer that is not printed
+    label: str = ""  # empty to use the cell's own label
+    only: str = ""  # if set, only this field of the question is shown
 
     def names(self, record: RecordVersion) -> set[str]:
-        """Return the fields that its answers write."""
+        """Return the names of the record's fields that answers to the topic's questions write."""
         names = {name for question in self.questions for name in question.names(record)}
         return names | {question.target(record) for question in self.questions} - {""}
 
@@ -37,7 +39,7 @@ def column_of(field: str) -> str:
 
 
 def query_for(record: RecordVersion, name: str) -> dict[str, str]:
-    """Return the query that asks what a comment under that name is about."""
+    """Return the URL query parameters that open the question to which a comment stored under `name` refers."""
     if name.startswith(CHOICE):
         return {"question": name.removeprefix(CHOICE)}
     if name == CHANGE_DAY:
@@ -46,7 +48,7 @@ def query_for(record: RecordVersion, name: str) -> dict[str, str]:
 
 
 def day_field(change: RecordVersion) -> str:
-    """Return the field in which a 変更 keeps the day from which it holds."""
+    """Return the name of the field that stores the change's effective date."""
     if kind_of(change) is LINKAGE:
         return "changed_on"
     if getattr(change, "applied_on", None):
@@ -55,7 +57,10 @@ def day_field(change: RecordVersion) -> str:
 
 
 def find_topic(record: RecordVersion, records: Sequence[RecordVersion], query: Mapping[str, Any]) -> Topic | None:
-    """Read `question`, `cell`, `day`, or `field` with an optional `check`. `records`: of the proposal."""
+    """Return the questions that the URL query selects on the record, or None if it selects none.
+
+    The query has `question`, `cell`, `day`, or `field` with an optional `check`. `records` are the proposal's sheets.
+    """
     for question in all_questions(record):
         if question.choices and question.key == query.get("question"):
             return choice_topic(record, [question])
@@ -79,7 +84,10 @@ def choice_topic(record: RecordVersion, questions: Sequence[Question]) -> Topic:
 
 
 def cell_topic(record: RecordVersion, cell: str, records: Sequence[RecordVersion]) -> Topic | None:
-    """A cell of sentences opens its text, since each sentence has a link to its own choice."""
+    """Return the questions that fill one cell of the sheet, or None if it has none.
+
+    A cell of generated sentences opens its text field instead, since each sentence links to its own question.
+    """
     if cell in SENTENCE_FIELDS:
         return field_topic(record, cell, records)
     questions = questions_in(record, cell, records)
@@ -87,7 +95,10 @@ def cell_topic(record: RecordVersion, cell: str, records: Sequence[RecordVersion
 
 
 def field_topic(record: RecordVersion, field: str, records: Sequence[RecordVersion]) -> Topic | None:
-    """Return the field's question, with the choice that its cell prints beside it."""
+    """Return the question for a field, together with the choices that are printed in the same cell.
+
+    Returns None if the field has no question or the record is an end (終了).
+    """
     name = column_of(field)
     question = question_of(record, name)
     if question is None or record.is_end:
@@ -98,7 +109,7 @@ def field_topic(record: RecordVersion, field: str, records: Sequence[RecordVersi
 
 
 def extension_topic(record: RecordVersion) -> Topic:
-    """Return the period of a record that goes on, with that of its contract where it names one."""
+    """Return the questions for extending a record: its end date, and its contract's end date if it has one."""
     names = ["linked_until" if kind_of(record) is LINKAGE else "period_to"]
     if getattr(record, "contract_to", None):
         names.append("contract_to")

@@ -1,4 +1,4 @@
-"""Saves one cell through the services of the interview and of a 変更."""
+"""Services that save one cell of a draft, reply to a comment, and start a change (変更) from a cell."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -28,9 +28,10 @@ from registry.records.sheets.kinds import kind_of
 
 @transaction.atomic
 def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor, with_pair: bool = False) -> list[str]:
-    """Save as `answer_questions` does. An open comment whose cell changes, on any sheet, is thereby answered.
+    """Save one cell of a draft with `answer_questions`, and return that function's result.
 
-    It goes into the sheet as that is now, whoever has saved another cell. The caller guards this one.
+    An open comment on any sheet is marked as done if its cell changes. The sheet's `lock` is not checked, so edits to
+    other cells do not conflict. The caller must guard this cell against lost updates.
     """
     arguments: dict[str, Any] = {**page, "lock": None}
     waiting = lock_proposal(record.proposal).comments.filter(state=CommentState.OPEN).with_subjects()
@@ -64,7 +65,10 @@ def _commented_values(comment: ReviewComment, waiting: Iterable[ReviewComment]) 
 
 @transaction.atomic
 def reply_to_comment(proposal: Proposal, *, comment: int, reply: str, actor: Actor) -> ReviewComment:
-    """修正せずに回答. Raises DomainError for a comment that has another reply, or awaits none."""
+    """Store a reply to a review comment without changing the sheet (修正せずに回答).
+
+    Raises DomainError if the comment already has a different reply or does not await one.
+    """
     proposal = lock_and_authorize(proposal, actor, "answer_comments")
     told = proposal.comments.filter(pk=comment).first()
     store_reply(told, reply=reply, actor=actor, action="answer_comments")
@@ -81,7 +85,10 @@ def revise_cell(
     actor: Actor,
     with_pair: bool = False,
 ) -> Proposal:
-    """Begin a 変更 and save its first cell, or neither. Raises StaleEdit, OtherVersion, and as `revise_record`."""
+    """Create a change (変更) proposal for the record and save its first cell, in one transaction.
+
+    Raises StaleEdit, OtherVersion, and the errors of `revise_record`.
+    """
     record = locked_record(record, actor, "revise_record")
     retyped = page["values"].keys() - START_FIELDS - set(CATEGORIES)
     base = version_to_change(
@@ -102,7 +109,11 @@ def revise_cell(
 
 
 def change_title(record: RecordVersion) -> str:
-    """The title of a proposal for several sheets, or one typed for an earlier change, would name something else."""
+    """Return the default title for a proposal that changes the record.
+
+    The record's subject is preferred. Its proposal's title is not reused if it covers several sheets or was entered
+    for an earlier change, because it would describe something else.
+    """
     title = getattr(record, "subject", "")
     if not title:
         proposal = record.proposal

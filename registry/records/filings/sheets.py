@@ -1,4 +1,4 @@
-"""A 記録票 and a 資料 as tabs of their proposal."""
+"""Presents a record (記録票) or a paper (資料) as a tab of its proposal's review page."""
 
 from collections.abc import Sequence
 from functools import cached_property
@@ -24,7 +24,10 @@ from registry.records.sheets.kinds import kind_of
 
 
 class RecordSheet(FilingSheet):
-    """`records`: of its proposal. `returned`: the record as it was last given back."""
+    """The tab that shows one record on its proposal's review page.
+
+    `records` are the proposal's sheets. `returned` is the record as it was when last returned for correction.
+    """
 
     def __init__(
         self,
@@ -46,7 +49,11 @@ class RecordSheet(FilingSheet):
 
     @cached_property
     def earlier(self) -> list[tuple[str, RecordVersion]]:
-        """Return its former states, each with its label. The clerk knows what was mended."""
+        """The (label, version) pairs to compare the record with: the state before the change, and the state when
+        returned.
+
+        The second is omitted for an editing clerk, who knows what was corrected.
+        """
         is_change = self.marks_change and not self.record.is_end
         replaced = filed_against(self.record) if is_change else None
         states = {BEFORE: replaced, "差戻し時": None if self.may_edit else self.returned}
@@ -75,7 +82,7 @@ class RecordSheet(FilingSheet):
         record = self.record
         names = frozenset(field.name for field in self.kind.fields if field.cell == cell.key)
         line = SheetLine(cell.key, cell.label, cell.text, cell, names=frozenset() if record.is_end else names)
-        asks_own_day = cell.key == "changed_on" and record.valid_from  # as every 変更 does
+        asks_own_day = cell.key == "changed_on" and record.valid_from  # every change asks for its own effective date
         if cell_topic(record, cell.key, self.records) and not asks_own_day:
             line.url = question_url(record, cell=cell.key)
         if self.may_edit and line.url:
@@ -85,7 +92,10 @@ class RecordSheet(FilingSheet):
         return line
 
     def _sentences(self, cell: Cell) -> list[Sentence]:
-        """Return nothing for a text that no choice wrote. A mark never spans a line, so its markup splits safely."""
+        """Split the cell into sentences, linking each generated sentence to the question that wrote it.
+
+        Returns [] if no choice wrote any of the text. Change marks never span lines, so the markup splits safely.
+        """
         record = self.record
         writers = {}
         for question in all_questions(record):
@@ -108,7 +118,7 @@ class RecordSheet(FilingSheet):
 
 
 class PaperSheet(FilingSheet):
-    """A 資料 is read by its sections. The department changes it in its own editor."""
+    """The tab that shows a paper (資料) section by section. The department edits the paper in a separate editor."""
 
     heading = "資料の項目"
 

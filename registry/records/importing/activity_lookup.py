@@ -1,4 +1,4 @@
-"""The registered businesses (業務登録) by the names and numbers that a former register gives them."""
+"""Looks up registered activities (業務登録) by the names and numbers used in an imported file."""
 
 import difflib
 from collections import Counter, defaultdict
@@ -15,7 +15,7 @@ _MOST_RANKED = 200
 
 @dataclass(frozen=True)
 class ActivityReference:
-    """A business as a record names it. An older record may name one that is not registered (`activity_id` is None)."""
+    """An activity as a record names it. `activity_id` is None if an older record names an unregistered activity."""
 
     activity_id: int | None
     name: str
@@ -28,12 +28,14 @@ class ActivityReference:
 
     @property
     def key(self) -> int | str:
-        """The same for the same business, whatever it was called."""
+        """A key that identifies the activity across renamings: its pk, or its normalized name if it is
+        not registered.
+        """
         return self.activity_id or name_key(self.name)
 
 
 class BusinessBook:
-    """Every registered business under every name that it has borne, read in one query."""
+    """An index of all registered activities by number and by current and former names, loaded in one query."""
 
     def __init__(self) -> None:
         versions = ActivityVersion.objects.filter(valid_from__isnull=False).order_by("valid_from", "pk")
@@ -57,7 +59,9 @@ class BusinessBook:
         self._ranked: dict[str, list[str]] = {}
 
     def _labels(self, departments: dict[int, str]) -> dict[int, str]:
-        """For each business a text that means no other: its name, with its number or department where needed."""
+        """Return a dict from activity pk to a unique label: its name, with its number or department
+        added where needed.
+        """
         labels = {
             pk: one.name
             if len(self._by_name[name_key(one.name)]) == 1
@@ -70,26 +74,29 @@ class BusinessBook:
         }
 
     def label(self, business: ActivityReference) -> str:
-        """The text that `named` takes for this business alone."""
+        """Return the activity's unique label, which `named` also accepts."""
         return self.labels.get(business.activity_id or 0, business.name)
 
     def numbered(self, text: str) -> ActivityReference | None:
-        """The business of a 業務登録番号 in any spelling."""
+        """Return the activity with this activity number (業務登録番号) in any spelling, or None."""
         return self._by_number.get(read_number(text))
 
     def named(self, text: str) -> list[ActivityReference]:
-        """The businesses that bear or bore the name, each under that name."""
+        """Return the activities whose current or former name, or else unique label, is `text`.
+
+        A match by name carries the name that matched.
+        """
         key = name_key(text)
         if key in self._by_name:
             return list(self._by_name[key].values())
         return [self._by_label[key]] if key in self._by_label else []
 
     def has_run(self, department_id: int, business: ActivityReference) -> bool:
-        """Whether the business is, or ever was, of that department."""
+        """Return whether the activity belongs, or ever belonged, to the department."""
         return department_id in self._departments[business.activity_id]
 
     def nearest(self, text: str) -> list[str]:
-        """The labels of up to three businesses with a similar name, the most similar first."""
+        """Return the labels of up to three activities whose names resemble `text`, the most similar first."""
         if text not in self._ranked and len(self._ranked) < _MOST_RANKED:
             keys = difflib.get_close_matches(name_key(text), self._by_label, n=3, cutoff=0.5)
             self._ranked[text] = [self.label(self._by_label[key]) for key in keys]

@@ -1,4 +1,4 @@
-"""How the values of a record stand in the cells of a table."""
+"""Import and export widgets that convert between a record's values and spreadsheet cells."""
 
 import re
 import unicodedata
@@ -36,7 +36,7 @@ from registry.records.register.hits import read_number
 
 _WITHOUT_YEAR = re.compile(r"(?:[同翌]年)?\d+月.*|\d\d?[/／]\d+|\d+(?:年|.月)間|年度末")
 _NONE = {"なし", "無", "無し"}
-_SHOWN = 60  # characters of a cell in a message
+_SHOWN = 60  # most characters of a cell quoted in a message
 
 
 def _same_words(old: str | None, new: str, encoding: str) -> bool:
@@ -44,17 +44,19 @@ def _same_words(old: str | None, new: str, encoding: str) -> bool:
 
 
 class NormalizedText(Text):
-    """A text that is the same in another width or with other spaces and line breaks."""
+    """A text widget that ignores differences in character width, spaces and line breaks when comparing."""
 
     takes_parts = True
 
     def same(self, old: Any, new: Any) -> bool:
-        """Whether the register says it already."""
         return _same_words(old, new, self.encoding)
 
 
 class PartnerName(Name):
-    """The name of a partner, which is the same with ㈱ for 株式会社. An address in its cell goes to `address`."""
+    """A widget for a partner's name that treats spellings such as ㈱ and 株式会社 as equal.
+
+    An address in the same cell is moved to the `address` attribute.
+    """
 
     kind = ValueKind.ORGANISATION
 
@@ -63,7 +65,10 @@ class PartnerName(Name):
         self.name, self.address = name, address
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
-        """The name alone, unless the register has the whole text as the name."""
+        """Return the partner's name, moving any address in the cell into the draft's values.
+
+        If the stored name equals the whole text, the text is not split.
+        """
         whole = super().clean(value)
         read = names.read_party(plain(value))
         if draft is None or read.value.name == whole or self.same(draft.state.get(self.name), whole):
@@ -78,40 +83,41 @@ class PartnerName(Name):
         return names.party_doubt(plain(text))
 
     def same(self, old: Any, new: Any) -> bool:
-        """Whether it is another spelling of the same name."""
+        """Return whether `old` and `new` are spellings of the same partner name."""
         return super().same(old, new) or partner_key(old or "") == partner_key(new)
 
 
 class PartnerAddress(Name):
-    """Its own cell, else what stood beside the name; its column follows that of the name."""
+    """A widget for a partner's address, which falls back on an address found in the name cell.
+
+    Its column must come after the name column.
+    """
 
     def __init__(self, attribute: str = "partner_address") -> None:
         super().__init__()
         self.attribute = attribute
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
-        """The address."""
         own, beside = super().clean(value), draft.values.get(self.attribute, "") if draft else ""
         return self.used(Read(own or beside, beside if own and not self.same(own, beside) else ""), draft)
 
 
 class ConsultationNumber(Name):
-    """諮問番号."""
+    """A widget for the council's consultation number (諮問番号)."""
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
-        """Without 諮問第 and 号."""
+        """Return the consultation number without the surrounding 諮問第 and 号."""
         return bare_consultation_number(super().clean(value))
 
     def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same number."""
         return super().same(bare_consultation_number(old or ""), new)
 
 
 class SmallNumber(Value):
-    """A figure of the criteria, as 「1」 or 「類型1」."""
+    """A widget for a pre-approval criterion's number of up to four digits, written as 「1」 or 「類型1」."""
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int | None:
-        """The number; None for an empty cell."""
+        """Return the cell's number, or None for an empty cell."""
         text = unicodedata.normalize("NFKC", plain(value)).removeprefix("類型").strip()
         if text and not re.fullmatch(r"[0-9]{1,4}", text):
             raise ValueError("4桁までの数字で記入してください。")
@@ -119,10 +125,10 @@ class SmallNumber(Value):
 
 
 class Date(PartialDay):
-    """A partial date. Another spelling is no change, because a spreadsheet respells dates when it saves."""
+    """A widget for a partial date. Other spellings count as equal, because spreadsheets reformat dates on saving."""
 
     def same(self, old: Any, new: Any) -> bool:
-        """Whether both mean the same days; `new` may still be a text."""
+        """Return whether both partial dates cover the same days. If `new` is a string, compare the texts."""
         old = old or BLANK
         if isinstance(new, str):
             return plain(old) == new
@@ -130,10 +136,13 @@ class Date(PartialDay):
 
 
 class Start(Date):
-    """The start, or the whole period in one cell (「R3.4.1～R4.3.31」), whose end then stands for an empty `End`."""
+    """A widget for a start date, or for a whole period in one cell (「R3.4.1～R4.3.31」).
+
+    The period's end is used if the `End` cell is empty.
+    """
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> PartialDate:
-        """The start."""
+        """Return the start date. If the cell contains a whole period, store its end in the draft's values."""
         period = None if self.same(draft.state.get("start"), plain(value)) else dates.read_period(plain(value))
         if period is None:
             return super().clean(value, row, draft=draft)
@@ -144,10 +153,10 @@ class Start(Date):
 
 
 class End(Date):
-    """The last day, or a word for none."""
+    """A widget for a record's last day, which also accepts words that mean "no end"."""
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> PartialDate:
-        """The end; blank for a record that goes on."""
+        """Return the end date, or a blank date for an open-ended record."""
         text = plain(value)
         if (rest := dates.no_end(text)) is not None:
             end = self.used(Read(BLANK, rest), draft)
@@ -160,7 +169,9 @@ class End(Date):
 
 
 def _after_start(text: str, draft: Any) -> str:
-    """An end that leaves its year to the start's cell (「9月30日」, 「1年間」), written out."""
+    """Expand an end that is relative to the row's start (「9月30日」, 「1年間」) to a full date; return other text
+    unchanged.
+    """
     words = (dates.split_period(text) or ("", text))[1].removesuffix("まで")
     if draft and draft.values.get("start") and _WITHOUT_YEAR.fullmatch(words.strip()):
         return dates.end_after(draft.values["start"], words).text
@@ -168,14 +179,17 @@ def _after_start(text: str, draft: Any) -> str:
 
 
 def start_in(text: Any) -> PartialDate:
-    """The start that a cell holds; blank where it cannot be read, which is said at the cell."""
+    """Return the date in a start cell, or a blank date if it cannot be read. The cell's widget reports that error."""
     with suppress(DateTextError):
         return dates.read_date(plain(text)).value
     return BLANK
 
 
 class RecordDepartment(DepartmentName):
-    """A department of today, or the former one that kept the record when it began, if another has succeeded it."""
+    """A widget for a record's department.
+
+    It accepts a current department, or a former one that existed at the record's start and has a successor.
+    """
 
     start_label = ""  # the heading of the start; set before the rows are read
 
@@ -184,7 +198,7 @@ class RecordDepartment(DepartmentName):
         self.attribute = attribute
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> Any:
-        """The department; None for an empty cell."""
+        """Return the department that the cell names, or None for an empty cell."""
         text, standing = plain(value), draft.state.get(self.attribute)
         if standing is not None and self.is_named(standing, text):
             return standing
@@ -199,7 +213,7 @@ class RecordDepartment(DepartmentName):
 
 
 class _BusinessCell(Text):
-    """A cell that names the business in `attribute`; `book` is set before the rows are read."""
+    """Base widget for a cell that identifies the activity in `attribute`. `book` is set before the rows are read."""
 
     book: BusinessBook
     is_said_once, kind = True, ValueKind.NAME
@@ -210,10 +224,16 @@ class _BusinessCell(Text):
 
 
 class BusinessNumber(_BusinessCell):
-    """業務登録番号: names the business, unless the name beside it is to say more."""
+    """A widget for the activity number (業務登録番号).
+
+    It selects the activity, and the name cell is then checked against it.
+    """
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> str:
-        """The number as typed. UnknownValueError for one that no business has."""
+        """Store the activity with this number in the draft's values, and return the number as entered.
+
+        Raises UnknownValueError if no activity has the number.
+        """
         text, standing = plain(value), draft.state.get(self.attribute)
         if not text:
             return ""
@@ -227,19 +247,25 @@ class BusinessNumber(_BusinessCell):
         return text
 
     def same(self, old: Any, new: Any) -> bool:
-        """Whether it is another spelling of the same number."""
+        """Return whether `old` and `new` are spellings of the same activity number."""
         return (read_number(old or "") or plain(old)) == (read_number(new) or new)
 
 
 class BusinessName(_BusinessCell):
-    """業務の名称: a registered business by any name that it has borne; number and department tell namesakes apart."""
+    """A widget that finds a registered activity by its current or a former name (業務の名称).
+
+    The row's activity number and department distinguish activities with the same name.
+    """
 
     def __init__(self, attribute: str, department: str) -> None:
         super().__init__(attribute)
         self.department = department
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> ActivityReference | None:
-        """The business. UnknownValueError where none or several bear the name, or the number is another's."""
+        """Return the activity that the cell names. For an empty cell, return the one found by number, or None.
+
+        Raises UnknownValueError if no activity or several have the name, or if the number is another activity's.
+        """
         text, standing = plain(value), draft.state.get(self.attribute)
         numbered: ActivityReference | None = draft.values.get(self.attribute)
         if not text:
@@ -254,7 +280,7 @@ class BusinessName(_BusinessCell):
         return self._one_of(text, named, draft.values.get(self.department))
 
     def options(self) -> list[str]:
-        """Every business, under a name that means no other."""
+        """Return the unique labels of all activities, sorted."""
         return sorted(self.book.labels.values())
 
     def _with_number(self, text: str, named: list[ActivityReference], numbered: ActivityReference) -> ActivityReference:
@@ -286,11 +312,10 @@ class BusinessName(_BusinessCell):
         return UnknownValueError(f"「{text[:_SHOWN]}」という業務は登録されていません。{advice}", choices)
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
-        """Its name."""
         return value.name if value else ""
 
     def same(self, old: Any, new: Any) -> bool:
-        """Whether it is the same business."""
+        """Return whether `old` and `new` refer to the same activity."""
         return bool((old and old.key) == (new and new.key))
 
 
@@ -299,7 +324,10 @@ def _quoted(labels: list[str]) -> str:
 
 
 class Grounds(Choices):
-    """根拠: the boxes of the form, those of the Act also by their article alone (法第69条第2項第2号)."""
+    """A widget for the legal grounds (根拠), written as the labels of the sheet's checkboxes.
+
+    A ground under the Act may also be written as its article alone (法第69条第2項第2号).
+    """
 
     def __init__(self, of_the_act: Sequence[TextChoices]) -> None:
         labels = {ground.value: str(ground.label) for ground in (*Ground, *of_the_act)}
@@ -308,7 +336,10 @@ class Grounds(Choices):
         super().__init__(labels, also)
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> list[Any]:
-        """The codes. Some boxes have 「、」 in their words, so a line is split only where it is none of them."""
+        """Return the codes of the grounds in the cell.
+
+        Some labels contain 「、」, so a line is split there only if it is not itself a label.
+        """
         lines = plain(value).split("\n")
         parts = (part for line in lines for part in ([line] if name_key(line) in self.codes else line.split("、")))
         return super().clean("\n".join(parts), row, **kwargs)
@@ -322,14 +353,14 @@ def _citations(label: str) -> Iterator[str]:
 
 
 class Rows(Lines):
-    """The numbered rows of a `RowsField`, a line each."""
+    """A widget for the numbered rows of a `RowsField`, one row per line of the cell."""
 
     def __init__(self, columns: Sequence[Column]) -> None:
         super().__init__(len(columns), SEPARATOR.join(column.label for column in columns))
         self.columns, self.note = columns, f"1行に1件、{self.example}"
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
-        """The rows as the field holds them. ValidationError for what it refuses."""
+        """Parse the cell into the rows that a `RowsField` stores. Raises ValidationError for invalid rows."""
         lines = () if plain(value) in _NONE else super().clean(value)
         return checked([self._row(line) for line in lines], self.columns)
 
@@ -340,11 +371,10 @@ class Rows(Lines):
         }
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
-        """A line for each row."""
+        """Return the rows as text, one line per row."""
         return super().render(self._lines(value))
 
     def same(self, old: Any, new: Any) -> bool:
-        """Whether the rows are the same."""
         return super().same(self._lines(old), self._lines(new))
 
     def _lines(self, rows: Any) -> list[list[str]]:

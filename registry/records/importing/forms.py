@@ -18,7 +18,7 @@ from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.forms.records import RecordForm
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
 
-# Asked for as `business`, `department`, `start` and `end` instead.
+# The migration form has `business`, `department`, `start` and `end` instead of these fields.
 _REPLACED = (
     "lock", "activity_number", "activity_name", "department_name", "providing_number", "providing_activity_name",
     "providing_department", "providing_department_name", "period_from", "period_to", "continues_from", "linked_on",
@@ -32,7 +32,7 @@ def _date(label: str, help_text: str = "", *, required: bool = False) -> Partial
 
 
 class _PartialRecordForm(RecordForm):
-    """A kind's form without some of its fields, and with the council's date and number."""
+    """Base form for migrated records: part of the kind's fields, plus the council date and the consultation number."""
 
     copies_paper = True
 
@@ -44,15 +44,17 @@ class _PartialRecordForm(RecordForm):
         )
 
     def keep_only(self, names: Iterable[str]) -> None:
-        """Leave these fields, in this order."""
+        """Remove all form fields except `names`, and put these in the given order."""
         self.fields = {name: self.fields[name] for name in names if name in self.fields}
 
     def clean_consultation_number(self) -> str:
-        """The figure alone."""
+        """Return the consultation number without the surrounding 諮問第 and 号."""
         return legacy_import.bare_consultation_number(self.cleaned_data["consultation_number"])
 
     def values(self) -> dict[str, Any]:
-        """The service's `values`; a chosen 類型 as the figures that the sheet prints."""
+        """Return the cleaned data as the service's `values`, with a chosen criterion (類型) replaced by its printed
+        numbers.
+        """
         values = {name: value for name, value in self.cleaned_data.items() if name != "lock"}
         if criterion := values.pop("criterion", None):
             values |= {"criterion_article": criterion.article, "criterion_type": criterion.number}
@@ -60,7 +62,7 @@ class _PartialRecordForm(RecordForm):
 
 
 class MigrateRecordForm(_PartialRecordForm):
-    """One record of the former register, typed in by the office."""
+    """The form in which the office enters one record from the former register."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -98,7 +100,7 @@ class MigrateRecordForm(_PartialRecordForm):
         )
 
     def values(self) -> dict[str, Any]:
-        """With the department that runs the providing business."""
+        """Return the service's `values`, adding the providing activity's department if there is such an activity."""
         values = super().values()
         if provider := values.get("providing_business"):
             values["providing_department"] = Department.objects.get(pk=provider.department_id)
@@ -106,7 +108,7 @@ class MigrateRecordForm(_PartialRecordForm):
 
 
 class CompleteRecordForm(_PartialRecordForm):
-    """The empty fields of a migrated record, the required ones first."""
+    """The form for filling in a migrated record's empty fields, with the required ones first."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -119,6 +121,6 @@ class CompleteRecordForm(_PartialRecordForm):
 
 @cache
 def form_for(base: type[RecordForm], kind: RecordKind) -> type[RecordForm]:
-    """`base` with the fields of `kind`."""
+    """Return a form class that combines `base` with the record form of `kind`."""
     own = FORMS[kind.code]
     return type(base.__name__, (base, own), {"Meta": own.Meta, "__module__": __name__})  # type: ignore[attr-defined]

@@ -1,4 +1,4 @@
-"""The table of the partners (相手方): one row is one partner, known by its name in any spelling."""
+"""Import and export of partners (相手方). Each row is one partner, matched by its name in any spelling."""
 
 import uuid
 from collections.abc import Iterator, Sequence
@@ -33,7 +33,7 @@ _BATCH = 500
 
 
 class PartnerResource(RegisterResource):
-    """相手方の表."""
+    """The import and export resource for partners (相手方)."""
 
     id = Column("id", ID, note="このシステムの番号。名称を変更するときに使用します。新しい相手方は空欄")
     name = Column(
@@ -51,22 +51,23 @@ class PartnerResource(RegisterResource):
     note = field_column(Partner, "note")
 
     def get_queryset(self) -> QuerySet:
-        """Every partner."""
         return Partner.objects.all()
 
     def iter_queryset(self, queryset: QuerySet) -> Iterator[dict[str, Any]]:
-        """Their states, in one query."""
+        """Yield each partner's field values as a dict, in one query."""
         return map(_state_of, queryset.iterator(_BATCH))
 
     def open_book(self, dataset: Dataset) -> None:
-        """All partners."""
+        """Load all partners before the rows are read, locking them if `locking` is set."""
         if self.locking:
             lock_partner_names()
         self.book = PartnerBook(locking=self.locking)
         self.taken: dict[str, Draft] = {}
 
     def find(self, draft: Draft, row: Any) -> Faults:
-        """By 管理番号, else by a present or former name."""
+        """Match the row to a stored partner by ID (管理番号), else by a current or former name, and
+        return any errors.
+        """
         text, name = id_text(row), plain(row.get("名称"))
         named = self.book.find(name) or self.book.find(read_party(name).value.name) if name else None
         partner = (self.book.by_pk.get(int(text)) if is_number(text) else None) if text else named
@@ -79,7 +80,10 @@ class PartnerResource(RegisterResource):
         return {}
 
     def settle(self, draft: Draft) -> None:
-        """Without 管理番号 a row only adds; a name that an earlier row has means that row's partner."""
+        """Decide which of the row's values apply, and merge the row into an earlier row for the same partner.
+
+        A row without an ID (管理番号) can neither rename a stored partner nor clear its values.
+        """
         name = draft.values.get("name", "")
         if not draft.is_new and not draft.values.get("id"):
             draft.values = {key: value for key, value in draft.values.items() if value and key != "name"}
@@ -100,7 +104,10 @@ class PartnerResource(RegisterResource):
         return f"「{partner}」の名称を、すべての課について「{name}」に変更します。影響する記録票：{sheets or 'なし'}"
 
     def _merge(self, draft: Draft, first: Draft, name: str) -> None:
-        """The later row adds to the first one, which alone is written; what contradicts it is a fault."""
+        """Merge a later row for the same partner into `first`, which alone is written.
+
+        Conflicting values are errors.
+        """
         for key, value in draft.values.items():
             column = self.fields[key]
             if key in {"id", "name"} or not value:
@@ -115,17 +122,19 @@ class PartnerResource(RegisterResource):
         draft.standing, draft.state, draft.values = first.standing or first, first.state | first.values, {}
 
     def twins_asked(self) -> plausibility_questions.Asked:
-        """Also where only the legal form differs."""
+        """Return questions about new names that nearly match another partner's, even if only the legal form differs."""
         return plausibility_questions.of_twins(
             self.drafts, self.fields["name"], self.book.names(), key=partner_key, bare=bare_name
         )
 
     def title_of(self, draft: Draft, row: Any) -> str:
-        """Its name."""
+        """Return the partner name in the row, as the row's title."""
         return " ".join(plain(row.get("名称")).split())[:200]
 
     def faults_of(self, draft: Draft) -> Faults:
-        """What the table refuses, and a row that has only its 管理番号 in common with the partner."""
+        """Return the row's validation errors by field, including an ID (管理番号) that seems to be a different
+        partner's.
+        """
         if not draft.target("name"):
             return {"name": ["名称を入力してください。"]}
         if not draft.is_new and not self.corrects and self._means_another(draft):
@@ -137,7 +146,10 @@ class PartnerResource(RegisterResource):
         return {}
 
     def _means_another(self, draft: Draft) -> bool:
-        """A new name is a renaming only where the row keeps the address, or gives the old name as a former one."""
+        """Return whether the row seems to describe a different partner from the one that its ID matches.
+
+        A new name counts as a renaming only if the row keeps the address, or lists the old name as a former one.
+        """
         changed = {change.column for change in draft.changes}
         if "名称" not in changed:
             return False
@@ -146,7 +158,7 @@ class PartnerResource(RegisterResource):
         return not keeps_address and all(self.book.find(name) != draft.standing for name in names)
 
     def kind_of(self, draft: Draft) -> str:
-        """What writing the row would be."""
+        """Return the label for what importing the row would do: create (新規) or correct (訂正) a partner."""
         return "新規" if draft.is_new else "訂正"
 
     def _partner_of(self, draft: Draft) -> Partner:
@@ -159,7 +171,7 @@ class PartnerResource(RegisterResource):
         return partner  # type: ignore[no-any-return]
 
     def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
-        """In batches, with their history."""
+        """Save the partners in batches, with their history rows."""
         done = 0
         for batch in batched(drafts, _BATCH):
             rows = [self._partner_of(draft) for draft in batch]

@@ -1,4 +1,4 @@
-"""What identifies a record without a number: its business, department, other side, start and content."""
+"""Identifies a record that has no ID by its activity, department, other party, start date and content."""
 
 from itertools import combinations
 from typing import Any
@@ -14,32 +14,34 @@ _SUBJECT_LENGTH = 40
 
 
 def content_fields(kind: RecordKind) -> tuple[str, ...]:
-    """The fields that say what a record is about."""
+    """Return the names of the fields that describe what a record of this kind is about."""
     return ("subject", "work", "purpose") if kind is OUTSOURCING else ("purpose",)
 
 
 def content_keys(record: Any) -> dict[str, str]:
-    """Those of them that are filled in, without regard to width and spaces."""
+    """Return the record's non-blank content fields by name, normalized for width and spaces."""
     texts = {name: getattr(record, name) for name in content_fields(kind_of(record))}
     return {name: name_key(text) for name, text in texts.items() if text.strip()}
 
 
 def subject_of(record: Any) -> str:
-    """The 件名 of an outsourcing; of a migrated one without it, the beginning of its 委託内容."""
+    """Return an outsourcing's subject (件名), or else the beginning of its work description (委託内容); "" for other
+    kinds.
+    """
     if kind_of(record) is not OUTSOURCING:
         return ""
     return str(record.subject.strip() or Truncator(" ".join(record.work.split())).chars(_SUBJECT_LENGTH))
 
 
 def paper_period(record: Any) -> tuple[PartialDate, PartialDate]:
-    """Start and end as the sheet has them; the end is blank for a record that goes on."""
+    """Return the start and end as written on the record's sheet. The end is blank for an open-ended record."""
     if kind_of(record) is LINKAGE:
         return record.linked_on, record.linked_until
     return record.period_from or record.continues_from, record.period_to
 
 
 def sides(record: Any, partners: PartnerBook) -> tuple[int | str, int | str]:
-    """Keys of the record's business and of its other side."""
+    """Return comparison keys for the record's activity and its other party (the partner, or the providing activity)."""
     own = record.activity_id or name_key(record.activity_name)
     if kind_of(record) is OUT_OF_PURPOSE:
         return own, record.providing_activity_id or name_key(record.providing_activity_name)
@@ -47,9 +49,9 @@ def sides(record: Any, partners: PartnerBook) -> tuple[int | str, int | str]:
 
 
 class RecordIndex:
-    """Records of one kind, found in constant time by another record that is the same one.
+    """An index of records of one kind that finds a duplicate of a given record in constant time.
 
-    The content is the same where all fields agree that both have filled in: a record stays the same one when its
+    Only the content fields that both records have filled in are compared, so a record still matches after its
     department completes it.
     """
 
@@ -59,7 +61,7 @@ class RecordIndex:
         self._values: dict[tuple[Any, ...], Any] = {}
 
     def add(self, record: Any, value: Any) -> None:
-        """Let `find` answer `value` for this record; a later one takes the place of an earlier one."""
+        """Index the record so that `find` returns `value` for it. A later duplicate replaces an earlier one."""
         frame, content = self._frame(record), content_keys(record)
         filled = tuple(content)
         self._filled[filled] = None
@@ -68,7 +70,10 @@ class RecordIndex:
                 self._values[frame, filled, part] = value
 
     def find(self, record: Any) -> Any:
-        """The value of the same record, by preference of one with the same fields filled in; None without one."""
+        """Return the value indexed for a duplicate of the record, or None.
+
+        One with the same fields filled in is preferred.
+        """
         frame, content = self._frame(record), content_keys(record)
         for filled in (tuple(content), *self._filled):
             shared = tuple(item for item in content.items() if item[0] in filled)

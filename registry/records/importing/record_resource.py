@@ -1,4 +1,4 @@
-"""What the tables of all four kinds of records do alike: one row is one record, and a new row is migrated."""
+"""The shared import and export logic of the four kinds of record. A new row becomes a migrated record."""
 
 import uuid
 from collections.abc import Iterator, Sequence
@@ -33,9 +33,9 @@ from registry.records.states import Status
 
 _BATCH = 500
 _TOKENS = uuid.UUID("6f1d4c1e-52a3-4b0c-9a57-3e8f0c2d7b41")
-# The name of a business in `values`, and the column of its number.
+# Maps each activity's key in `values` to the column for its activity number.
 _NUMBERS = {"business": "activity_number", "providing_business": "providing_number"}
-# A record cannot be without these, so an empty cell says nothing of one that is stored.
+# A record always has these values, so an empty cell leaves the stored value unchanged.
 _ALWAYS_THERE = (*_NUMBERS, "department", "providing_department", "registered_on")
 ANOTHER_ENTRY = (
     f"この{ID}は「{{name}}」のもので、この行とは別の記録票と思われます。{OWN_NUMBERS}"
@@ -58,7 +58,10 @@ _BY_PROCEDURE = "承認の手続を経た記録票、または変更・終了の
 
 
 def _passes_facts_on(stored: RecordVersion, corrected: OutsourcingVersion) -> bool:
-    """A row rewrites its version, so another company's name would stand over what the former one did."""
+    """Return whether correcting the contractor's name would credit the stored contract's facts to another company.
+
+    An imported row overwrites its version, so the new name would appear over what the former company did.
+    """
     if not isinstance(stored, OutsourcingVersion) or stored.partner_name == corrected.partner_name:
         return False
     names = ("subcontracts", "contract_number", "clauses_signed_on", "return_certificate_on", "last_inspected_on")
@@ -68,24 +71,24 @@ def _passes_facts_on(stored: RecordVersion, corrected: OutsourcingVersion) -> bo
 
 
 class RecordResource(RegisterResource):
-    """The table of the records of `kind`; a subclass declares the columns."""
+    """Base import and export resource for the records of `kind`. A subclass declares the columns."""
 
     kind: ClassVar[RecordKind]
 
     # Export
 
     def get_queryset(self) -> QuerySet:
-        """Every record that has taken effect, in its newest version."""
+        """Return the newest version of every record that has a period of validity."""
         model: Any = self.kind.model  # typed as the abstract base, which lacks the fields of a kind
         begun = model.objects.filter(valid_from__isnull=False)
         return begun.filter(~Exists(begun.filter(replaces=OuterRef("pk")))).order_by(self.kind.identity)
 
     def iter_queryset(self, queryset: QuerySet) -> Iterator[dict[str, Any]]:
-        """The states of the versions, in one query."""
+        """Yield each version's column values as a dict, in one query."""
         return map(self.state_of, queryset.select_related("proposal").iterator(_BATCH))
 
     def state_of(self, record: Any) -> dict[str, Any]:
-        """attribute → value of one version."""
+        """Return a dict from column attribute to the record version's value."""
         departments = self.fields["department"].widget.book.rows
         state = legacy_import.values_of(record) | {
             "id": self._identity_of(record),
@@ -100,20 +103,25 @@ class RecordResource(RegisterResource):
     # Import
 
     def missing(self, headers: Any) -> list[str]:
-        """A business may be named by its number alone, and any one column may say what a record is about."""
+        """Return the labels of the required columns that `headers` lacks.
+
+        An activity's number can replace its name, and any one content column is enough.
+        """
         there = set(headers)
         named = {self.fields[name].label for name, number in _NUMBERS.items() if self._label(number) in there}
         if any(self._label(name) in there for name in content_fields(self.kind)):
             named |= {self._label(name) for name in content_fields(self.kind)}
         if self._label("providing_department") in there:
-            named.add(self._label("department"))  # the using business says it
+            named.add(self._label("department"))  # taken from the using activity
         return [label for label in super().missing(there) if label not in named]
 
     def _label(self, name: str) -> str:
         return str(self.fields[name].label) if name in self.fields else ""
 
     def open_book(self, dataset: Dataset) -> None:
-        """The businesses, the partners and every version that has taken effect."""
+        """Load the activities, the partners and every version that has a period of validity, before the
+        rows are read.
+        """
         if self.locking:
             lock_partner_names()
         businesses, self.partners = BusinessBook(), PartnerBook()
@@ -148,7 +156,10 @@ class RecordResource(RegisterResource):
         self.edited = set(on_pages.values_list("id", flat=True))
 
     def find(self, draft: Draft, row: Any) -> Faults:
-        """By 管理番号; a row without one is recognised in `settle`, once its cells are read."""
+        """Match the row to a stored record by its ID (管理番号), and return any errors.
+
+        A row without an ID is matched later, in `settle`, once its cells are parsed.
+        """
         text = id_text(row)
         if not text:
             return {}
@@ -159,7 +170,10 @@ class RecordResource(RegisterResource):
         return {}
 
     def _version_meant(self, versions: list[Any], row: Any) -> Any:
-        """A list exports the version of its 基準日: the one whose dates the row has, else the newest."""
+        """Return the version whose dates best match the row's, preferring the newest.
+
+        A list exports the version in force on its as-of date (基準日), so the row may describe an older one.
+        """
         if len(versions) == 1:
             return versions[0]
         dates = {
@@ -178,7 +192,9 @@ class RecordResource(RegisterResource):
         draft.standing, draft.state = record, self.state_of(record)
 
     def settle(self, draft: Draft) -> None:
-        """Find the record that a row without 管理番号 means, and drop what the row cannot say of it."""
+        """Match a row without an ID (管理番号) to a stored record, drop the values that must not apply, and note
+        duplicate rows.
+        """
         draft.values = {name: value for name, value in draft.values.items() if value or name not in _ALWAYS_THERE}
         if draft.is_new and "providing_business" in draft.values and "business" in draft.values:
             self._settle_sides(draft)
@@ -191,7 +207,11 @@ class RecordResource(RegisterResource):
             self.twins[draft.line] = first
 
     def _settle_sides(self, draft: Draft) -> None:
-        """Of a 目的外利用: ask where the department that is said to use is the one that holds."""
+        """Add a question to an out-of-purpose use's row (目的外利用) if its using and providing departments seem
+        swapped.
+
+        If the file has no column for the using department, default to the using activity's department.
+        """
         business, provider, label = (
             draft.values["business"],
             draft.values["providing_business"],
@@ -220,8 +240,10 @@ class RecordResource(RegisterResource):
             draft.life = record
 
     def _keep_what_is_newer(self, draft: Draft) -> None:
-        """A file of the former register empties nothing, and undoes nothing that was done here since."""
-        given = draft.record.given if draft.record else ()  # one value for all rows only fills gaps
+        """Drop the row's values that would blank a stored value or undo an edit made in this system since the
+        migration.
+        """
+        given = draft.record.given if draft.record else ()  # a default given for all rows only fills blanks
         draft.values = {
             name: value
             for name, value in draft.values.items()
@@ -246,7 +268,10 @@ class RecordResource(RegisterResource):
         return [column.attribute for column in self.columns if column.label in labels]
 
     def _settle_businesses(self, draft: Draft) -> None:
-        """The number follows the business; one that stays keeps the name and number that its sheet prints."""
+        """Derive the row's activity numbers, and a missing providing department, from its activities.
+
+        An unchanged activity keeps the name and number that the sheet prints.
+        """
         for name, number in _NUMBERS.items():
             business, standing = draft.values.get(name), draft.state.get(name)
             draft.values.pop(number, None)
@@ -270,7 +295,10 @@ class RecordResource(RegisterResource):
             self.new_rows.add(record, draft.line)
 
     def _build(self, draft: Draft) -> Any:
-        """The row as an unsaved record. Its token follows from the row, and so outlasts corrections of the record."""
+        """Build an unsaved record from the row.
+
+        Its token is derived from the row's values, so the row is still recognized after the record has been corrected.
+        """
         values = {name: value for name, value in draft.values.items() if name not in {"id", *_NUMBERS.values()}}
         record = legacy_import.build(self.kind, values, token=_TOKENS, today=self.today)
         said = [self.kind.code, *sides(record, self.partners), record.proposal.department_id]
@@ -280,13 +308,16 @@ class RecordResource(RegisterResource):
         return record
 
     def title_of(self, draft: Draft, row: Any) -> str:
-        """The business and the other side, as the file or else the register has them."""
+        """Return the row's title: its activity and other party, from the file or else from the stored record."""
         names = ("business", legacy_import.other_side_field(self.kind))
         parts = (plain(row.get(self._label(name))) or str(draft.target(name) or "") for name in names)
         return "　".join(" ".join(part.split())[:100] for part in parts if part)
 
     def faults_of(self, draft: Draft) -> Faults:
-        """What a migrated record must have, and what a file may not change."""
+        """Return the row's errors by field: invalid or missing values, and changes that an import may not make.
+
+        A valid row gets its remarks here.
+        """
         if not draft.is_new:
             if faults := self._refusals(draft):
                 return faults
@@ -319,22 +350,27 @@ class RecordResource(RegisterResource):
         return {}
 
     def _settle_company(self, draft: Draft, corrected: OutsourcingVersion) -> Faults:
-        """A similar name keeps the facts of a contract, as a guess. Another name needs leave to correct."""
+        """Check a changed contractor name on a record that has contract facts, and return any errors.
+
+        A similar name is taken as a spelling correction, with a remark. Any other is an error unless `corrects` is set.
+        """
         stored = draft.standing
         if not _passes_facts_on(stored, corrected):
             return {}
         if is_similar_name(stored.partner_name, corrected.partner_name):
             words = SAME_COMPANY.format(new=corrected.partner_name, old=stored.partner_name)
-            is_answered = self.corrects and self.options.is_unattended  # --correct-by-id passes --strict.
+            is_answered = self.corrects and self.options.is_unattended  # --correct-by-id must not fail --strict
             draft.remarks.append(Remark(self._label("partner_name"), words, is_guess=not is_answered))
         elif not self.corrects:
             return {"partner_name": [ANOTHER_COMPANY.format(name=stored.partner_name)]}
         return {}
 
     def _means_another(self, draft: Draft) -> bool:
-        """Whether two of business, other side, content and start differ, or the row is another record outright.
+        """Return whether the row seems to describe a different record from the one that its ID matches.
 
-        Stricter than sharing nothing: records of one business that begin on the same 4月1日 are the usual case.
+        That is so if two of activity, other party, content and start differ, or if the row matches another stored
+        record.
+        Sharing one value is not enough, since many records of one activity begin on the same April 1.
         """
         changed = set(self._changed(draft))
         content = [name for name in content_fields(self.kind) if name in changed and draft.state[name].strip()]
@@ -343,7 +379,7 @@ class RecordResource(RegisterResource):
         return differing > 1 or (same is not None and self._identity_of(same) != draft.state["id"])
 
     def check_together(self) -> None:
-        """Two rows for one record."""
+        """Add an error to each row that describes the same record as an earlier row."""
         for draft in self.drafts:
             if draft.line in self.twins:
                 message = (
@@ -353,7 +389,7 @@ class RecordResource(RegisterResource):
                 draft.faults.append(Fault("", "", message))
 
     def twins_asked(self) -> plausibility_questions.Asked:
-        """New partners, but for those that are yet to be chosen."""
+        """Yield questions about new partner names that nearly match another. Undecided partners are skipped."""
         if "partner_name" in self.fields:
             drafts = [draft for draft in self.drafts if draft.life is not None and not draft.life.partner_is_open]
             column, known = self.fields["partner_name"], self.partners.names()
@@ -362,7 +398,7 @@ class RecordResource(RegisterResource):
             )
 
     def _remarks(self, draft: Draft) -> list[Remark]:
-        """What the office should know of a row that can be written."""
+        """Return the remarks for the office about a valid row, such as a new partner or an unexpected department."""
         record, found = draft.life, []
         if "partner_name" in draft.values and (draft.is_new or "partner_name" in self._changed(draft)):
             found += [Remark(self._label("partner_name"), words) for words in self._of_the_partner(record)]
@@ -384,7 +420,10 @@ class RecordResource(RegisterResource):
         return found
 
     def _of_the_partner(self, record: Any) -> Iterator[str]:
-        """Once for each spelling."""
+        """Yield a message on how the record's partner will be matched or registered, once for each spelling.
+
+        A new partner is also added to `self.partners`.
+        """
         name = record.partner_name
         if record.partner_is_open or name in self.spellings:
             return
@@ -399,14 +438,17 @@ class RecordResource(RegisterResource):
             yield f"「{name}」は、相手方「{partner}」と同じものとして扱います。"
 
     def kind_of(self, draft: Draft) -> str:
-        """With what a new record leaves for its department."""
+        """Return the label for what importing the row would do.
+
+        For a new record, it lists the fields left to complete.
+        """
         if not draft.is_new:
             return "訂正"
         missing = "、".join(self._label(name) for name in completion.missing_fields(draft.life))
         return f"新規（移行）。未記入の項目：{missing}" if missing else "新規（移行）"
 
     def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
-        """In batches, with their history and search documents."""
+        """Save the records in batches, with their history rows and search documents."""
         done = 0
         for batch in batched(drafts, _BATCH):
             records = [draft.life for draft in batch]

@@ -1,4 +1,4 @@
-"""The columns of the four kinds of records, with the headings that other offices give them."""
+"""The import and export columns of the four kinds of record, with alternative headings used by other municipalities."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -23,7 +23,10 @@ _HOLDING_DEPARTMENT, _HOLDING_BUSINESS = "目的外利用させる所管課", "�
 
 
 def field_column(model: Any, name: str, label: str = "", *also: str, required: bool = False) -> Column:
-    """The column of a field, read as the field's type asks; under another `label`, the field's own is known too."""
+    """Return the import column for a model field, with a widget that suits the field's type.
+
+    `also` are alternative headings. If `label` is given, the field's verbose name is accepted as a heading too.
+    """
     field = model._meta.get_field(name)
     own, note = str(field.verbose_name), ""
     widget: Text
@@ -41,7 +44,11 @@ def field_column(model: Any, name: str, label: str = "", *also: str, required: b
 
 
 def _business(prefix: str = "", *, departments: Sequence[str] = (), names: Sequence[str] = ()) -> list[Column]:
-    """`prefix`: 目的外利用する, where the sheet names two businesses; the others are further headings."""
+    """Return the columns for the record's ID, activity number, department and activity name.
+
+    `prefix` (目的外利用する) starts the headings if the sheet names two activities.
+    `departments` and `names` are alternative headings for the department and the activity name.
+    """
 
     def column(attribute: str, heading: str, widget: Text, *also: str, **options: Any) -> Column:
         return Column(attribute, prefix + heading, widget, also=(heading, *also) if prefix else also, **options)
@@ -80,7 +87,7 @@ def _partner(kind: RecordKind, label: str, *also: str) -> list[Column]:
 
 
 def _period(verb: str, *starts: str, label: str = "開始年月日") -> list[Column]:
-    """`verb`: 委託, 結合, 利用 or 提供."""
+    """Return the start and end date columns. `verb` (委託, 結合, 利用 or 提供) is used to form alternative headings."""
     return [
         Column(
             "start",
@@ -173,9 +180,12 @@ def _ending(kind: RecordKind) -> list[Column]:
 
 
 def _resource(name: str, kind: RecordKind, *columns: Column) -> type[RecordResource]:
-    """The kinds share most columns but not their order, which a class body could not express."""
+    """Create the RecordResource subclass for `kind` with the given columns.
+
+    The kinds share most columns but not their order, which class inheritance could not express.
+    """
     members = {"kind": kind, "__module__": __name__, **{column.attribute: column for column in columns}}
-    # Released columns keep their places, so a field that is declared later comes last.
+    # Released columns keep their positions, so a field that is declared later comes last.
     for declared in kind.fields:
         if declared.column == "" and declared.name not in members:
             members[declared.name] = field_column(kind.model, declared.name)
@@ -194,7 +204,7 @@ OutsourcingResource = _resource(
     field_column(OUTSOURCING.model, "continuing_clause"),
     field_column(OUTSOURCING.model, "items", "", "取り扱う個人情報の項目", "個人情報の項目", "記録項目"),
     field_column(OUTSOURCING.model, "protection", "", "保護措置", "個人情報の保護措置"),
-    # Not 再委託, under which offices write 有 or 無.
+    # The heading is not 再委託, because other municipalities use that for a yes/no column.
     Column("subcontracts", "再委託先と業務", cells.Rows(SUBCONTRACTS), note=cells.Rows(SUBCONTRACTS).note),
     *_plain(
         OUTSOURCING, "media", "volume", "onward_partners", "flow_steps", "contract_number", "contract_from",

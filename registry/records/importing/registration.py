@@ -1,4 +1,4 @@
-"""The registers that this application offers for export and import."""
+"""Registers the partner and record tables for import and export."""
 
 from nerima_core.exchange import registers
 from registry.records.importing import record_tables
@@ -14,7 +14,7 @@ RECORD_RESOURCES: dict[str, type[RecordResource]] = {
 
 
 def register_resources() -> None:
-    """Called when the application starts; in the order in which a municipality moves in."""
+    """Register the partner and record tables at start-up, in the order in which a municipality imports them."""
     registers.register(registers.Register("partners", "相手方", PartnerResource, "partner_list"))
     for code, resource in RECORD_RESOURCES.items():
         registers.register(registers.Register(code, resource.kind.short, resource, resource.kind.list_page))

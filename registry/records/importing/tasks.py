@@ -13,7 +13,10 @@ from registry.records.states import Status
 
 @register
 class IncompleteRecords(Proposals):
-    """The office may complete any migrated record, but none waits for it."""
+    """The task of filling in a migrated record's empty required fields.
+
+    The office may complete any migrated record, but only the record's department gets the task.
+    """
 
     code = "incomplete_records"
     title = "未記入の項目がある記録票（移行）"

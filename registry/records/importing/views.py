@@ -1,4 +1,4 @@
-"""Pages for migrated records: typing one in, the list of incomplete ones, and completing one."""
+"""Views for migrated records: enter one, list the incomplete ones, and complete one."""
 
 from collections.abc import Iterable, Iterator
 from copy import copy
@@ -74,7 +74,10 @@ class CompleteRecordView(RecordFormView):
         return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[conflicts.Difference]:
-        """No differences: a field that somebody filled in meanwhile has left the form."""
+        """Add the edit conflict to the form as an error, and return no differences.
+
+        A field that somebody else filled in meanwhile is no longer on the form, so there is nothing to compare.
+        """
         conflicts.refuse(form, conflict)
         return []
 
@@ -84,7 +87,7 @@ def _completion_url(record: RecordVersion) -> str:
 
 
 class IncompleteRecordListView(ListView):
-    """Of the user's departments; for the office, of all."""
+    """The list of incomplete migrated records in the user's departments. The office sees all departments."""
 
     title = "未記入の項目がある記録票"
     caption = "移行した記録票のうち、未記入の項目がある記録票。所管課順。"

@@ -1,4 +1,4 @@
-"""Filing by plain questions: the sheets' forms, all questions on one page, and 回答の確認.
+"""The interview, in which a clerk fills in a record's sheet by answering plain questions on one page.
 
 Start at `pages.py`; fixtures/interview.toml declares the groups, questions and choices.
 """

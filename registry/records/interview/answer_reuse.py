@@ -1,4 +1,4 @@
-"""以前の案件から写す: what an earlier sheet of the department answers on a new sheet's page."""
+"""Prefills a new sheet's questions from one of the department's earlier sheets (以前の案件から写す)."""
 
 from collections.abc import Sequence
 from copy import copy
@@ -19,13 +19,15 @@ from registry.records.sheets.kinds import RecordKind, kind_of
 from registry.records.sheets.kinds.base import is_empty
 from registry.records.states import Status
 
-# With the days. The department and its head are those of today.
+# Never copied, and neither are dates. The department's name and head must be the current ones.
 _ASKED_ANEW = {"continuing_clause", "volume", "persons", *CATEGORIES, "department_name", "responsible"}
 _LINKS = {"business": "activity", "provider": "providing_activity"}
 
 
 def sources(user: User, kind: RecordKind) -> QuerySet[RecordVersion]:
-    """Return the sheets of the user's departments, drafts and imported ones too."""
+    """Return the sheets of the user's departments that answers can be copied from, including drafts and
+    imported ones.
+    """
     own = rules.permitted(Department.objects.as_of(timezone.localdate()), user, "create_proposal")
     sheets = kind.model.objects.filter(ends_on=None).exclude(status=Status.WITHDRAWN)
     is_own = Q(proposal__department__in=own) | Q(kind.model.owned_by(own.values_list("pk", flat=True)))
@@ -34,7 +36,10 @@ def sources(user: User, kind: RecordKind) -> QuerySet[RecordVersion]:
 
 
 def source_for_added_partner(user: User, kind: RecordKind, pk: int | None) -> RecordVersion | None:
-    """Return the sheet `pk` without its partner's name, as the source of a sheet for a further partner."""
+    """Return the sheet `pk` with its partner name blanked in memory, to prefill a sheet for an additional partner.
+
+    Returns None if there is no such sheet in the user's departments.
+    """
     source = sources(user, kind).filter(pk=pk).first() if pk else None
     if isinstance(source, WithPartner):
         source.partner_name = ""
@@ -44,7 +49,7 @@ def source_for_added_partner(user: User, kind: RecordKind, pk: int | None) -> Re
 def with_copy(
     record: RecordVersion, source: RecordVersion, questions: Sequence[Question]
 ) -> tuple[RecordVersion, list[str]]:
-    """Return `record`, unsaved, with the answers of `source`, and the names of the form's fields that took one."""
+    """Return an unsaved copy of `record` prefilled from `source`, and the names of the form fields that were filled."""
     record = copy(record)
     record.answers = stored_answers.read(record.answers)
     copied = []
@@ -66,7 +71,10 @@ def with_copy(
 
 
 def _is_copied(source: RecordVersion, name: str) -> bool:
-    """A fact of the partner would stay if another name were typed. A registered partner brings its own address."""
+    """Return whether the field `name` is copied from `source`. Dates, blanks and facts about the partner are not.
+
+    A partner's facts would remain if another name were entered, and a registered partner supplies its own address.
+    """
     if name in partner_fields(kind_of(source)):
         return False
     is_day = isinstance(source._meta.get_field(name), PartialDateField)
@@ -74,7 +82,10 @@ def _is_copied(source: RecordVersion, name: str) -> bool:
 
 
 def _lasting_answer(question: Question, source: RecordVersion) -> list[str]:
-    """An answer whose sentence was reworded is left open, since the reworded line is copied."""
+    """Return the answer codes to copy from `source` for the question, or [] if it must be answered again.
+
+    An answer whose sentence was reworded is not copied, because the reworded line is.
+    """
     if question.per_filing or question.opens or question.key in _ASKED_ANEW:
         return []
     answer = [code for code in question.answer(source) if code not in stored_answers.UNKNOWN]
@@ -84,6 +95,6 @@ def _lasting_answer(question: Question, source: RecordVersion) -> list[str]:
 
 
 def _own_lines(source: RecordVersion, name: str) -> list[str]:
-    """The choices write their sentences again."""
+    """Return the lines of a text field that the clerk wrote, leaving out those that the choices will generate again."""
     written = {line for question in questions_of(source) for line in question.written_on(source)}
     return [line for line in getattr(source, name).splitlines() if line not in written]

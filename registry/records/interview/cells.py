@@ -1,4 +1,4 @@
-"""The way from a cell of a 記録票 to its questions."""
+"""Maps between the cells of a record's sheet (記録票) and the questions that fill them."""
 
 from collections.abc import Sequence
 
@@ -9,18 +9,18 @@ from registry.records.sheets.kinds import kind_of
 
 
 def cell_of(record: RecordVersion, name: str) -> str:
-    """Return the key of the row that prints a field; empty where none does."""
+    """Return the key of the sheet's cell that prints the field `name`, or "" if none does."""
     return next((field.cell for field in kind_of(record).fields if field.name == name), "")
 
 
 def question_of(record: RecordVersion, name: str) -> Question | None:
-    """Return the question that asks for a field."""
+    """Return the interview question that asks for the field `name`, or None."""
     key = next((field.question for field in kind_of(record).fields if field.name == name), "")
     return questions().get(key)
 
 
 def all_questions(record: RecordVersion) -> list[Question]:
-    """Return the questions of its page, then those that only its sheet opens."""
+    """Return all of the record's questions: those on its interview page, then those that open only from its sheet."""
     if record.is_end:
         return []
     of_fields = [questions()[field.question] for field in kind_of(record).fields if field.question]
@@ -28,13 +28,13 @@ def all_questions(record: RecordVersion) -> list[Question]:
 
 
 def printing_cells(question: Question, record: RecordVersion) -> set[str]:
-    """Return the rows that print a question's fields, its answer or its sentence."""
+    """Return the keys of the sheet's cells that print the question's fields, answer or generated sentence."""
     cells = {field.cell for field in question.sheet_fields(record)}
     cells |= {question.cell, cell_of(record, question.target(record))}
     return cells - {""}
 
 
 def questions_in(record: RecordVersion, cell: str, records: Sequence[RecordVersion]) -> list[Question]:
-    """Return the questions that fill a row. `records`: of the proposal."""
+    """Return the applicable questions that fill one cell of the record's sheet. `records` are the proposal's sheets."""
     filling = [question for question in all_questions(record) if cell in printing_cells(question, record)]
     return [question for question in filling if applies(question, record, records)]

@@ -1,4 +1,4 @@
-"""Points out that an activity has a sheet about the same counterpart already."""
+"""Warns that an activity already has a sheet about the same counterpart."""
 
 from collections.abc import Sequence
 
@@ -16,18 +16,21 @@ from registry.records.sheets.kinds import OUTSOURCING, kind_of
 from registry.records.sheets.kinds.base import same_partner
 from registry.records.states import UNDECIDED
 
-_NAMED = 3  # of each sheet's duplicates
+_NAMED = 3  # most duplicates listed for each sheet
 
 
 def warn_of_duplicates(
     request: SignedInRequest, before: Sequence[RecordVersion], after: Sequence[RecordVersion]
 ) -> None:
-    """Send one message for all sheets whose activity or counterpart a save has just named."""
+    """Show one warning that links to possible duplicates of the sheets whose activity or counterpart was just set.
+
+    `before` and `after` are the proposal's sheets before and after the save.
+    """
     known = {record: record for record in before}
     links = {}
     for record in after:
         if before and record not in known:
-            continue  # it takes both from the sheet that called for it, which was checked
+            continue  # an added sheet copies both from the sheet that required it, which was checked
         names = ["activity_number", "activity_name", *kind_of(record).counterpart]
         if not before or sharing.differing(record, known[record], names):
             links.update(_links(record, request.user))
@@ -38,11 +41,11 @@ def warn_of_duplicates(
 
 
 def _links(record: RecordVersion, user: User) -> dict[str, str]:
-    """Return the names of its duplicates by their URLs."""
+    """Return a dict from URL to label for the record's possible duplicates."""
     if record.is_change:
         return {}
     kind = kind_of(record)
-    # Two clerks seldom word the 件名 of one contract alike.
+    # Ignore an outsourcing's subject (件名): two clerks seldom give one contract the same title.
     pair = same_partner(record) if kind is OUTSOURCING else kind.same_pair(record)
     if pair is None:
         return {}

@@ -1,4 +1,4 @@
-"""The form of a cell or a page: some questions over a part of the sheet's form."""
+"""The form for a cell or an interview page, built from a set of questions and part of the sheet's model form."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from copy import copy
@@ -44,7 +44,11 @@ _CATEGORY_CHOICES = {"sensitive_data": SensitiveData.choices, "number_data": Num
 
 
 def _shown_fields(question: Question, record: RecordVersion, cell: str, only: str) -> list[SheetField]:
-    """A cell that prints only folded fields, such as 責任者, opens just those. The providing 業務 is chosen whole."""
+    """Return the question's fields to show when the form is opened for `cell`, or for the single field `only`.
+
+    A cell opens just its own fields if the question is separable or they are all folded, such as 責任者.
+    The providing activity is always chosen as a whole.
+    """
     fields = question.sheet_fields(record)
     if only:
         return [replace(field, is_folded=False) for field in fields if field.name == only]
@@ -56,7 +60,10 @@ def _shown_fields(question: Question, record: RecordVersion, cell: str, only: st
 
 
 def _form_names(fields: Iterable[SheetField]) -> list[str]:
-    """The 業務 is chosen, and its number follows."""
+    """Return the form field names for sheet fields.
+
+    The activity number becomes `activity`, from which it is derived.
+    """
     return with_criterion("activity" if field.name == "activity_number" else field.name for field in fields)
 
 
@@ -76,10 +83,10 @@ class PageArguments(TypedDict):
 
 
 class PageForm:
-    """The sheet's form with only the fields that `questions` ask, and their choices.
+    """A wrapper around the sheet's form that keeps only the fields of `questions` and adds their choices.
 
-    `cell`: the row of the sheet from which it was opened. `only`: its one field.
-    `records`: the sheets of the proposal. Later ones share its answers, and earlier ones too if it `fills_earlier`.
+    `cell` is the sheet's cell from which the form was opened, and `only` limits the form to one field.
+    `records` are the proposal's sheets. Later sheets share the answers, and earlier ones too if `fills_earlier` is set.
     """
 
     def __init__(
@@ -146,11 +153,17 @@ class PageForm:
             activity_choice.offer_activities(self.form)
 
     def _text_names(self, names: Sequence[str]) -> list[str]:
-        """Return those of the fields with the choices' sentences that can be reworded here."""
+        """Return which of `names`, the fields with generated sentences, the user may edit on this form.
+
+        By default, all.
+        """
         return list(names)
 
     def ask_categories(self) -> None:
-        """Serve both with nothing chosen. 未確認 is stored as "", which a radio button would show as chosen."""
+        """Show the sensitive information and My Number questions as radio buttons with nothing selected.
+
+        Unconfirmed (未確認) is stored as "", which a radio button would otherwise show as selected.
+        """
         for name, choices in _CATEGORY_CHOICES.items():
             field = forms.TypedChoiceField(
                 label=self.form[name].label,
@@ -165,7 +178,10 @@ class PageForm:
             self.form.initial[name] = None
 
     def _ask_company(self, following: Mapping[RecordVersion, Sequence[Question]]) -> None:
-        """Ask where the answer decides something: in a change, or with values that belong to the company."""
+        """Add the question whether a new partner name means a different company, where the answer matters.
+
+        It matters in a change, and on a sheet with values that belong to the company.
+        """
         if "partner_name" not in self.names:
             return
         partner = question_definitions.questions()["partner"]
@@ -177,7 +193,11 @@ class PageForm:
                 return
 
     def _propose_responsible(self) -> None:
-        """A 課 may have been registered without its head's title, which the sheet requires."""
+        """Prefill an empty `responsible` field with the department head's title, or a title guessed from the
+        department's name.
+
+        The sheet requires the title, but a department may have been registered without one.
+        """
         form = self.form
         if not form.is_bound and "responsible" in self.names and not self.record.responsible:
             department = self.record.proposal.department
@@ -197,7 +217,10 @@ class PageForm:
             self._name_source(name, activity_values.SOURCE)
 
     def _fill_from_earlier_sheet(self, records: Sequence[RecordVersion]) -> None:
-        """Offer a sheet that was added by hand what one of another kind says, on a page that is still open."""
+        """Prefill the form from an earlier sheet of another kind in the proposal, if required fields are still empty.
+
+        This serves a sheet that was added manually.
+        """
         record = self.record
         if self.form.is_bound or record.is_change or set(self.names).isdisjoint(missing_fields(record)):
             return
@@ -210,12 +233,18 @@ class PageForm:
                 self._name_source(name, kind_of(source).label)
 
     def _name_source(self, name: str, source: str) -> None:
-        """A filled field needs no example, but a legal term still needs its explanation."""
+        """Replace a prefilled field's help text with a note that its value came from `source`.
+
+        A filled field needs no example, but the explanation of a legal term is kept.
+        """
         explanation = self.form.fields[name].help_text if name in data_categories.FIELDS else ""
         self.form[name].help_text = f"{explanation}{source}から引き継ぎました。異なる場合は、修正してください。"
 
     def _narrow_grounds(self) -> None:
-        """To those that the law opens for this record; what is ticked stays, so that it can be taken back."""
+        """Limit the legal grounds to those available for this record.
+
+        Checked grounds stay, so that they can be unchecked.
+        """
         families = open_families(self.record)
         kept = {ground for family in families for ground in family.grounds}
         kept |= {*getattr(self.record, "grounds", ())}
@@ -244,7 +273,9 @@ class PageForm:
         self.form.optional_notes = self.form.optional_notes | {f"{question.key}_other": "「その他」の場合"}
 
     def _drop_contrary_choices(self, records: Sequence[RecordVersion]) -> None:
-        """A linkage is a system, and a cloud cannot keep nothing."""
+        """Remove choices that contradict a linkage: "no system is used" and, for a cloud service,
+        "nothing is stored".
+        """
         if self.form.fields.keys().isdisjoint(["logs", "outage", "erasure"]):
             return
         linkages = linkages_beside(self.record, records)
@@ -264,7 +295,7 @@ class PageForm:
         shown = self._fields[question]
         names = _form_names(field for field in shown if not field.is_folded)
         fields = [form[name] for name in names or [question.key]]
-        if shown != question.sheet_fields(self.record):  # the question's words are about the other fields
+        if shown != question.sheet_fields(self.record):  # the question's text is about fields that are not shown
             heading = question.more_label if len(fields) > 1 else ""
             return Block(question, heading, fields, [])
         if "partner_name" in names and partner_questions.FIELD in form.fields:
@@ -275,7 +306,10 @@ class PageForm:
         return self._with_provider(block) if question.key == "provider" else block
 
     def _with_provider(self, block: Block) -> Block:
-        """The typed names are for an activity that is not registered."""
+        """Return the block with a selector for the providing activity.
+
+        The name fields move to the folded part, for an activity that is not registered.
+        """
         versions = ActivityVersion.objects.as_of(timezone.localdate()).select_related("activity", "department")
         linked = getattr(self.record, "providing_activity_id", None)
         self.provider = versions.filter(activity=linked).first() if linked else None
@@ -294,15 +328,21 @@ class PageForm:
         return question.word(*fields)
 
     def _is_called(self, question: Question, sheet: RecordVersion) -> bool:
-        """Whether the question is put to a sheet with these values."""
+        """Return whether the question applies, given the values in `sheet`.
+
+        The base implementation always returns True.
+        """
         return True
 
     def is_valid(self, *, is_strict: bool) -> bool:
-        """Sets `values`, `answers`, and the sheet as `typed`. `is_strict`: what is required may not be left out."""
+        """Validate the form, and set `values`, `answers` and `typed` (a copy of the sheet with the entered values).
+
+        If `is_strict` is set, a blank required field is an error.
+        """
         form = self.form
         if not form.is_bound:
             return False
-        form.is_valid()  # the fields that it refuses are left out below, so that all errors show at once
+        form.is_valid()  # invalid fields are skipped below, so that all errors show at once
         self.values = self._typed_values()
         self.typed = copy(self.record)
         for name, value in self.values.items():
@@ -326,7 +366,7 @@ class PageForm:
             values.update(criterion_figures(values.pop("criterion")))
         if "activity" in values:
             values |= activity_choice.activity_values(self.record, given["activity"], given.get("activity_name", ""))
-            # A refused save compares these with the stored row.
+            # After an edit conflict, these are compared with the stored row.
             given.update(activity=values["activity"], activity_name=values["activity_name"])
         if (provider := given.get(PROVIDER)) and provider != self.provider:
             values |= provider_values(provider)
@@ -335,7 +375,7 @@ class PageForm:
         return values
 
     def arguments(self) -> PageArguments:
-        """Return what `answer_questions` takes from a valid form."""
+        """Return the keyword arguments for `answer_questions`. The form must be valid."""
         return PageArguments(
             questions=[question for question in self.questions if question in self.answers or not question.choices],
             values=self.values,
@@ -350,7 +390,7 @@ class PageForm:
         given, other = self.form.cleaned_data, f"{question.key}_other"
         ticked = given[question.key] if question.multiple else list(filter(None, [given[question.key]]))
         own = " ".join(given[other].splitlines())
-        # A choice without a sentence says that none of the others holds.
+        # A choice without a sentence means "none of the others", so it cannot be combined with them.
         silent = {code for code, one in question.choices.items() if not one.sentence} | {stored_answers.UNCONFIRMED}
         silent.update(question.alone)
         alone = stored_answers.words(question.key, [one for one in ticked if one in silent][:1])

@@ -1,4 +1,4 @@
-"""A 電算結合 that is filed with the contract for the same service."""
+"""Finds the linkages (電算結合) that are filed together with the contract for the same service."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -20,9 +20,10 @@ def may_end_a_linkage(contract: RecordVersion, records: Sequence[RecordVersion])
 
 
 def outlasting_linkages(records: Sequence[RecordVersion]) -> Iterator[tuple[LinkageVersion, date]]:
-    """Yield each linkage without a last day, and that of its contract, until the clerk has said which is meant.
+    """Yield (linkage, its contract's last day) for each linkage without an end, until the clerk says if they end
+    together.
 
-    The question is on the contract's page, to which a linkage that is added later does not lead back.
+    That question is on the contract's page, which the clerk does not revisit if the linkage is added later.
     """
     for contract in records:
         if isinstance(contract, OutsourcingVersion) and contract.answers and not contract.answers.get("linkage_end"):

@@ -37,14 +37,20 @@ _NUMBERED = re.compile(r"[(（]?(\d+)[)）.．]?\s*(.+)")
 
 
 def _items_of(text: str) -> list[str]:
-    """Without the register's numbering, which would have gaps in a selection. Only 1, 2, 3… throughout is one."""
+    """Split an activity's data items into a list, removing their numbers if these run 1, 2, 3… throughout.
+
+    The numbers would have gaps once only some items are selected.
+    """
     items = [one.text for one in split_items(text)]
     numbered = [found for at, one in enumerate(items, 1) if (found := _NUMBERED.fullmatch(one)) and int(found[1]) == at]
     return [found[2] for found in numbered] if len(numbered) == len(items) > 1 else items
 
 
 class SheetPage(PageForm):
-    """`records`: the sheets of the proposal. `source`: an earlier sheet that fills the page."""
+    """The form for the interview page that asks all open questions of one sheet.
+
+    `records` are the proposal's sheets. `source` is an earlier sheet from which the page is prefilled.
+    """
 
     def __init__(
         self,
@@ -60,8 +66,8 @@ class SheetPage(PageForm):
         self.groups = sorted(
             [*question_definitions.groups()[kind_of(record).code], of_file], key=lambda group: group.is_folded
         )
-        self.unread: dict[str, object] = {}  # what 保存して中断 cannot write into the sheet, by field
-        self.origins: dict[str, str] = {}  # by field
+        self.unread: dict[str, object] = {}  # invalid input kept by "save and pause" (保存して中断), by field
+        self.origins: dict[str, str] = {}  # note on where each prefilled value came from, by field
         self.copy_note = f"「{source.shown_title}」から写しました。" if source else ""
         questions = self._questions(record)
         if source and data is None:
@@ -91,9 +97,9 @@ class SheetPage(PageForm):
         return ""
 
     def _fill_from(self, activity: ActivityVersion | None) -> None:
-        if not self.copy_note:  # which asks for the period and the count anew
+        if not self.copy_note:  # a copied page asks for the period and the count again
             super()._fill_from(activity)
-        if "volume" in self.origins:  # a sheet seldom covers its whole 業務, so that count is only offered
+        if "volume" in self.origins:  # a sheet seldom covers its whole activity, so that count is only suggested
             del self.origins["volume"], self.form.initial["volume"]
 
     def _name_source(self, name: str, source: str) -> None:
@@ -111,7 +117,7 @@ class SheetPage(PageForm):
         )
 
     def _narrow_grounds(self) -> None:
-        """Answers on this very page decide which grounds are open, so each that may be is offered."""
+        """List every legal ground that could apply, because answers on this same page decide which are available."""
         between = [BETWEEN_ORGANS] if kind_of(self.record) is OUT_OF_PURPOSE else []
         ticked = self.form["grounds"].value() or []
         self._offer_grounds([*families_by_body(self.record), *between, number_family(self.record)], ticked)
@@ -124,16 +130,19 @@ class SheetPage(PageForm):
         field.widget.attrs["class"] = "boxes-v"
 
     def _adds_linkage(self) -> bool:
-        """Whether this page will give a linkage its partner: one that was planned, or that an answer calls for."""
+        """Return whether saving this page will give a linkage its partner.
+
+        The linkage is either already planned, or will be added because of an answer on the page.
+        """
         if linkages := [other for other in self.records if isinstance(other, LinkageVersion)]:
             return not all(linkage.partner_name for linkage in linkages)
         return "line" in (self.form["handover"].value() or []) and features.is_on(LINKAGE.code)
 
     def _is_called(self, question: Question, sheet: RecordVersion) -> bool:
         if question.when == "open_term" and not (getattr(sheet, "continues_from", "") or question.answer(sheet)):
-            return False  # the period is still to be typed
+            return False  # the period has not been entered yet
         if question.when == "fixed_term" and self.form[question.key].value():
-            return bool(getattr(sheet, "period_to", ""))  # also a short period may have several provisions
+            return bool(getattr(sheet, "period_to", ""))  # even a short period may have several provisions
         if question.when == "linked_contract" and "handover" in self.form.fields and self._adds_linkage():
             return kind_of(sheet).period(sheet)[1] is not None
         return applies(question, sheet, self.records)
@@ -156,10 +165,13 @@ class SheetPage(PageForm):
         return not self.form.errors
 
     def _check_start(self, is_strict: bool) -> None:
-        """Check the fields that only the page before the draft has."""
+        """Validate the extra fields of the first page, which creates the draft. A hook that does nothing by default."""
 
     def _set_errors_aside(self) -> None:
-        """A half-done page is saved as it stands. What the sheet cannot hold waits in `unread` for its field."""
+        """Clear the field errors so that a half-finished page can be saved, and move the invalid input to `unread`.
+
+        Does nothing if there is a non-field error, or one in `lock`, `department` or `partner_change`.
+        """
         form = self.form
         if not form.errors.keys().isdisjoint([NON_FIELD_ERRORS, "lock", "department", "partner_change"]):
             return
@@ -185,7 +197,10 @@ class SheetPage(PageForm):
             self.form.add_error("erasure", "クラウドに保存する場合は、「相手方には保存しない」を選択できません。")
 
     def _refuse_backward_period(self) -> None:
-        """The table's own refusal names no field."""
+        """Add an error to the end date if it precedes the start.
+
+        It replaces the model's error, which names no field.
+        """
         for first, last in [("period_from", "period_to"), ("linked_on", "linked_until")]:
             if last in self.values:
                 start, end = getattr(self.typed, first).start, getattr(self.typed, last).end
@@ -199,7 +214,9 @@ class SheetPage(PageForm):
                 self.form.add_error(name, stored_answers.CHOOSE)
 
     def _require_provider(self) -> None:
-        """One message at the list, unless the clerk has begun to type what it lacks."""
+        """Replace the providing activity's field errors with one error on its selector, if all of those fields are
+        empty.
+        """
         typed = [name for name in self.names if name.startswith("providing_")]
         if typed and not any(self.form[name].data for name in [PROVIDER, *typed]):
             for name in typed:
@@ -207,7 +224,7 @@ class SheetPage(PageForm):
             self.form.add_error(PROVIDER, "業務を選択してください。一覧にない場合は、課と業務の名称を入力します。")
 
     def _require_sentence(self) -> None:
-        """A cell that only the choices fill is required too."""
+        """Add an error if a required cell would stay empty because no selected choice generates a sentence for it."""
         for field in self.texts:
             writers = [question for question in self.choices if question.target(self.record) == field.name]
             sentences = [line for question in writers for line in question.sentences(self.answers.get(question, []))]
@@ -232,7 +249,10 @@ class SheetPage(PageForm):
         return {line for line in str(field.value() or "").splitlines() if line.strip()} - written
 
     def _text_names(self, names: Sequence[str]) -> list[str]:
-        """A choice replaces the whole of a one-line field, which then needs no box."""
+        """Return which of `names` are multi-line text fields.
+
+        A choice replaces a one-line field whole, so it needs no input.
+        """
         return [name for name in names if isinstance(self.record._meta.get_field(name), TextField)]
 
     @property
@@ -241,7 +261,7 @@ class SheetPage(PageForm):
 
     @cached_property
     def registered(self) -> list[tuple[str, object]]:
-        """Return what the 業務 has registered, each value with the field that it fits."""
+        """The data items and count registered for the sheet's activity, as (form field name, value) suggestions."""
         activity = activity_values.activity_of(self.record)
         if activity is None:
             return []

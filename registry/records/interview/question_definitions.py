@@ -1,4 +1,4 @@
-"""The groups and questions of fixtures/interview.toml, and what a record has answered to a choice."""
+"""Loads the interview's groups and questions from fixtures/interview.toml, and reads a record's answers to them."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ from registry.records.sheets.kinds import kind_of
 
 @dataclass(frozen=True, eq=False)
 class Question(interview.Question):
-    """A question about a 記録票. The file explains the attributes."""
+    """An interview question about a record (記録票). fixtures/interview.toml documents the attributes."""
 
     into: Sequence[str] = ()
     settles: Sequence[str] = ()
@@ -32,48 +32,62 @@ class Question(interview.Question):
 
     @property
     def called_kinds(self) -> set[str]:
-        """The codes of the sheets that one of its choices makes necessary."""
+        """The codes of the record kinds for which one of the question's choices requires a sheet."""
         return {one.calls_for for one in self.choices.values()} - {""}
 
     def may_call_for_more(self, records: Iterable[RecordVersion]) -> bool:
-        """Whether an answer could make a sheet necessary that is not among `records`."""
+        """Return whether an answer could require a sheet of an enabled kind that is not among `records`."""
         return any(map(features.is_on, self.called_kinds - {kind_of(one).code for one in records}))
 
     def names(self, record: RecordVersion) -> list[str]:
-        """Its fields on this kind of sheet."""
+        """Return the names of the fields that this question asks for on the record's kind of sheet."""
         return [field.name for field in self.sheet_fields(record)]
 
     def sheet_fields(self, record: RecordVersion) -> list[SheetField]:
-        """Return the declarations that name this question, the folded ones last."""
+        """Return the SheetFields of the record's kind that belong to this question, the folded ones last."""
         own = [field for field in kind_of(record).fields if field.question == self.key]
         return sorted(own, key=lambda field: field.is_folded)
 
     def target(self, record: RecordVersion) -> str:
-        """The field that takes its sentences; empty for none."""
+        """Return the name of the record's field that receives this question's generated sentences, or ""
+        if none does.
+        """
         return next(iter(present(record, self.into)), "")
 
     def own_words(self, answer: Iterable[str]) -> str:
-        """What was typed for その他."""
+        """Return the free text entered for "other" (その他) in the answer, or ""."""
         return next((one.removeprefix(stored_answers.OWN) for one in answer if one.startswith(stored_answers.OWN)), "")
 
     def sentences(self, answer: Sequence[str]) -> list[str]:
-        """What an answer writes. That of その他 is the clerk's own sentence, or their words behind the label."""
+        """Return the sentences that the answer writes on the sheet, including the line for "other" (その他)."""
         written = (localize(self.choices[one].sentence) for one in answer if one in self.choices)
         return [line for line in (*written, self.own_line(answer)) if line]
 
     def own_line(self, answer: Iterable[str]) -> str:
-        """Among other questions' sentences, 「退園の1年後」 alone says nothing. 契約方法 has a field to itself."""
+        """Return the sheet's line for the free text entered for "other" (その他), or "".
+
+        A fragment such as 「退園の1年後」 is prefixed with the question's label, as it is unclear among other
+        sentences.
+        The contract method (契約方法) has its own field and needs no label.
+        """
         words = self.own_words(answer)
         is_fragment = words and not words.endswith("。") and "contract_method" not in self.into
         return f"{self.label}：{words}" if is_fragment else words
 
     def written_on(self, record: RecordVersion) -> list[str]:
-        """The lines that its present answer may have on the sheet. Up to 0.8.0, own words stood without a label."""
+        """Return the lines that the record's current answer to this question may have written on its sheet.
+
+        The bare "other" text is included, because releases up to 0.8.0 wrote it without a label.
+        """
         answer = self.answer(record)
         return list(dict.fromkeys(filter(None, [*self.sentences(answer), self.own_words(answer)])))
 
     def answer(self, record: RecordVersion) -> list[str]:
-        """The stored codes, unless the text says otherwise: it may be last time's, or rewritten by hand."""
+        """Return the codes of the choices that the record has selected for this question.
+
+        If the sheet's text has the sentence of a choice that is not stored, the codes are read from the text instead.
+        That text may have been copied from an earlier sheet or edited by hand.
+        """
         if not self.choices:
             return []
         saved = stored_answers.read(record.answers).get(self.key, [])
@@ -82,29 +96,29 @@ class Question(interview.Question):
         return saved if {*written} <= {*saved} else written
 
     def words(self, record: RecordVersion) -> str:
-        """The answer to a choice as a person reads it."""
+        """Return the record's answer to this multiple-choice question as display text."""
         return stored_answers.words(self.key, self.answer(record))
 
 
 @cache
 def questions() -> dict[str, Question]:
-    """By key."""
+    """Return all interview questions by key."""
     return interview.read_questions("interview", Question)
 
 
 @cache
 def groups() -> dict[str, list[interview.Group[Question]]]:
-    """By the code of the kind."""
+    """Return the interview's question groups by record kind code."""
     return interview.read_groups("interview", questions())
 
 
 def questions_for(code: str) -> list[Question]:
-    """All that a kind may be asked, in the order of its page."""
+    """Return all questions on the interview page of the record kind `code`, in page order."""
     return [question for group in groups()[code] for question in group.questions]
 
 
 def questions_of(record: RecordVersion) -> list[Question]:
-    """None for a 終了, which has no sheet to fill in."""
+    """Return the questions on the record's interview page, or [] for an end (終了), which has no sheet to fill in."""
     return [] if record.is_end else questions_for(kind_of(record).code)
 
 
@@ -118,14 +132,16 @@ def page_url(record: RecordVersion) -> str:
 
 
 def present(record: RecordVersion, names: Iterable[str]) -> list[str]:
-    """Those of the fields that its kind has."""
+    """Return the fields in `names` that are editable on the record's kind of sheet."""
     return [name for name in names if name in kind_of(record).editable]
 
 
 def settled(records: Sequence[RecordVersion]) -> set[str]:
-    """The checks and parts of checks that a choice has answered on every sheet that has the question.
+    """Return the names of the checks, and parts of checks, that a choice has answered on every sheet with that
+    question.
 
-    A question with a condition is not put to every sheet, and its check reads the proposal as one text.
+    A conditional question may be unanswered on some sheets: it is not asked on all, and its check reads the whole
+    proposal.
     """
     asked = [(one, one.answer(record)) for record in records for one in questions_of(record) if one.settles]
     unanswered = {name for one, answer in asked if not (answer or one.when) for name in (*one.settles, one.check)}
@@ -133,7 +149,10 @@ def settled(records: Sequence[RecordVersion]) -> set[str]:
 
 
 def in_cell(record: RecordVersion, cell: str) -> str:
-    """The answers that this cell of its sheet prints; that of a 終了 prints those of the record which ends."""
+    """Return the text of the answers that one cell of the record's sheet prints.
+
+    The sheet of an end (終了) prints the answers of the record that it ends.
+    """
     asked = (one for one in questions_for(kind_of(record).code) if one.cell == cell)
     return "、".join(
         one.words(record)
@@ -143,7 +162,9 @@ def in_cell(record: RecordVersion, cell: str) -> str:
 
 
 def measures_of(records: Iterable[RecordVersion]) -> list[str]:
-    """The sentences of the choices as the sheets have them now, with what the clerk has changed or added there."""
+    """Return the distinct lines of protective measures on the sheets that have interview answers, with the clerk's
+    edits.
+    """
     texts = (
         getattr(one, name) for one in records if one.answers for name in present(one, ["linkage_form", "protection"])
     )

@@ -1,4 +1,4 @@
-"""Why a question is asked that not everybody gets."""
+"""Explains to the clerk why a conditional question or an additional sheet appears."""
 
 from collections.abc import Sequence
 
@@ -10,7 +10,9 @@ from registry.records.sheets.values import written
 
 
 def cause_of_question(question: Question, record: RecordVersion) -> str:
-    """Return a sentence that names the answer which called for `question`; empty for an ordinary one."""
+    """Return a sentence that explains which answer triggered the conditional `question`, or "" for an ordinary
+    question.
+    """
     if question.when == "sensitive":
         if items := found_by("K7", record):
             return f"項目に{_quoted(items)}があるため、確認します。"
@@ -29,7 +31,7 @@ def cause_of_question(question: Question, record: RecordVersion) -> str:
 
 
 def cause_of_sheet(record: RecordVersion, records: Sequence[RecordVersion]) -> str:
-    """Return a sentence that names the answer on an earlier sheet which called for this one."""
+    """Return a sentence that explains which answer on an earlier sheet made this sheet necessary, or ""."""
     kind = kind_of(record)
     for earlier in records[: records.index(record)]:
         for question in questions_of(earlier):

@@ -35,7 +35,7 @@ UNTITLED = "（件名未入力）"
 
 @transaction.atomic
 def start_interview(plan: Plan, *, title: str, page: PageArguments, actor: Actor) -> Proposal:
-    """The draft, with the answers of its first sheet."""
+    """Create a draft proposal from the plan, and save the answers for its first sheet."""
     proposal = start_proposal(plan, title=title, actor=actor)
     first = proposal.records()[0]
     answer_page(first, page=page | {"lock": first.lock}, actor=actor)
@@ -45,7 +45,10 @@ def start_interview(plan: Plan, *, title: str, page: PageArguments, actor: Actor
 
 @transaction.atomic
 def answer_page(record: RecordVersion, *, page: PageArguments, actor: Actor) -> list[str]:
-    """`answer_questions`. Which sheets share a question that an answer has called for is known once that is saved."""
+    """Save a whole interview page with `answer_questions`, and return that function's results.
+
+    Follow-up questions are saved in a second pass, because which sheets share them depends on the saved answers.
+    """
     called = {question: answer for question, answer in page["answers"].items() if question.opens}
     first = page.copy()
     first["questions"] = [question for question in page["questions"] if question not in called]
@@ -60,7 +63,9 @@ def answer_page(record: RecordVersion, *, page: PageArguments, actor: Actor) -> 
 
 
 def _follow_on_proposal(proposal: Proposal, answers: Answers, actor: Actor) -> None:
-    """It notes a new file, and gets its title once a sheet has its 業務."""
+    """Give an untitled proposal a title once its sheets suggest one, and record whether it creates a new personal data
+    file.
+    """
     if proposal.title == UNTITLED and (title := offered_title(proposal.records())):
         proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
     answer = answers.get(question_definitions.questions()["makes_file"])
@@ -71,7 +76,10 @@ def _follow_on_proposal(proposal: Proposal, answers: Answers, actor: Actor) -> N
 
 @transaction.atomic
 def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, actor: Actor) -> RecordVersion:
-    """The sheet that another one calls for, with all that this one has answered. One that is there is given back."""
+    """Add a sheet of `kind` to the proposal, prefilled from the sheet that requires it, if any.
+
+    If the proposal already has a sheet of that kind, return it instead.
+    """
     records = [one for one in lock_and_authorize(proposal, actor, "add_record").records() if not one.is_end]
     if added := next((one for one in records if kind_of(one) is kind), None):
         return added
@@ -85,7 +93,7 @@ def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, actor: Actor) -> 
     answers = {}
     for question in questions_of(record):
         if not (question.when or question in questions_of(source)):
-            beside = kind_of(source).code  # beside a linkage, an outsourcing's data goes over the line
+            beside = kind_of(source).code  # preselect the choice that implies the source's kind of sheet
             answers[question] = [code for code, one in question.choices.items() if one.calls_for == beside]
     for question in in_written_order(source, questions_of(source)):
         if question in questions_of(record):
@@ -106,12 +114,14 @@ def answer_questions(
     fills_earlier: bool = False,
     partner_change: str = "",
 ) -> list[str]:
-    """Save fields and choices, also on the later sheets that share a question. Raises as `edit_record`.
+    """Save fields and choices on the record, and on the later sheets that share a question.
 
-    `lock`: None for a cell, which goes into the sheet as it is now.
-    `alone`: the questions that change no other sheet. `fills_earlier`: earlier sheets share too.
-    A choice that is newly made brings the sheet that it calls for.
-    Returns the labels of the changed choices whose former sentence may remain: reworded by hand, or in a 資料.
+    Raises as `edit_record` does.
+
+    `lock` is None when one cell is saved, which skips the check for a stale edit.
+    `alone` lists the questions that change no other sheet. With `fills_earlier`, earlier sheets are updated too.
+    A newly selected choice adds the sheet that it requires.
+    Returns the labels of changed questions whose old sentence may remain, reworded by hand or in a paper (資料).
     """
     records = lock_proposal(record.proposal).records()
     before = next((one for one in records if one == record), record)
@@ -121,11 +131,11 @@ def answer_questions(
     current = list(records)
     for other, its_questions in following.items():
         if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):
-            continue  # this very page has set them apart
+            continue  # this save gave the two sheets different counterparts
         carried = _shared_values(before, saved, other, its_questions)
         chosen = {question: answer for question, answer in answers.items() if question in its_questions}
         current[records.index(other)] = _save(other, carried, chosen, other.lock, actor, partner_change)
-    passed_on = copy(saved)  # what the other sheets may learn of it
+    passed_on = copy(saved)  # the saved sheet without the answers in `alone`
     for question in alone:
         for name in question.names(saved):
             setattr(passed_on, name, getattr(before, name))
@@ -154,7 +164,9 @@ def _shared_values(
 def _share_last_day(
     before: OutsourcingVersion, saved: OutsourcingVersion, records: Sequence[RecordVersion], actor: Actor
 ) -> None:
-    """Give a linkage the contract's last day for as long as the clerk says that both end together."""
+    """Copy the contract's last day to its linkages while the clerk's answer is that they end together, else clear the
+    copy.
+    """
     old_day = _common_last_day(before)
     new_day = _common_last_day(saved)
     if old_day == new_day:
@@ -171,18 +183,23 @@ def _common_last_day(contract: OutsourcingVersion) -> PartialDate | None:
 def _share_received_items(
     before: LinkageVersion, saved: LinkageVersion, records: Sequence[RecordVersion], actor: Actor
 ) -> None:
-    """Add what a linkage now receives to the items that the same company handles as a contractor."""
+    """Add the items that a linkage receives to the items of the outsourcing for the same service."""
     if saved.received_items == before.received_items:
         return
     for other in contracts_beside(saved, records):
         items = without_received(other.items, before)
-        if items != before.provided_items:  # a list that the clerk wrote separately loses nothing
+        if items != before.provided_items:  # remove nothing from a list that the clerk wrote separately
             items = other.items
         _save(other, {"items": with_received(items, saved)}, {}, other.lock, actor)
 
 
 def _serve_called_sheet(kind: RecordKind, before: RecordVersion, saved: RecordVersion, actor: Actor) -> None:
-    """Add it once, so that it can be removed. Its gaps then take later answers, which it would ask in other words."""
+    """Add the sheet of `kind` that an answer newly requires, or else fill the existing sheet's blanks from the new
+    answers.
+
+    The sheet is added only when the choice is first made, so that the clerk can remove it.
+    Filling its blanks avoids asking the same things again in other words.
+    """
     records = saved.proposal.records()
     if kind not in chosen_for(before) and is_missing(kind, saved, records):
         add_missing_sheet(saved.proposal, kind=kind, actor=actor)
@@ -194,7 +211,7 @@ def _serve_called_sheet(kind: RecordKind, before: RecordVersion, saved: RecordVe
 def _new_gaps(
     kind: RecordKind, before: RecordVersion, saved: RecordVersion, records: Sequence[RecordVersion]
 ) -> Iterator[tuple[RecordVersion, dict[str, object]]]:
-    """Yield each later sheet of `kind` with the values that this page's answers can add to it."""
+    """Yield each later new sheet of `kind`, with the values that this save newly provides for its blank fields."""
     for other in records[records.index(saved) + 1 :]:
         if kind_of(other) is kind and not other.is_change:
             known = _gaps(other, before)
@@ -221,7 +238,7 @@ def _save(
     values = dict(values)
     restriction = question_definitions.questions()[
         "restriction"
-    ]  # its sentence refers to the others, and stays after them
+    ]  # its sentence refers to the other sentences, so it stays last
     closing = restriction.written_on(record)
     for question, answer in answers.items():
         if (name := question.target(record)) and answer != question.answer(record):
@@ -238,7 +255,10 @@ def _save(
 
 
 def _rewritten(text: str, old: Sequence[str], new: Sequence[str], closing: Sequence[str]) -> str:
-    """The new sentences in the place of the old, or else before the `closing` ones; every other line stays."""
+    """Return `text` with the `old` sentences replaced by the `new` ones, keeping every other line.
+
+    If no old sentence is present, the new ones go before the `closing` sentences, or at the end.
+    """
     lines = text.splitlines()
     places = [number for known in (old, closing) for number, line in enumerate(lines) if line in known]
     at = next(iter(places), len(lines))

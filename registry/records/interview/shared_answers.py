@@ -1,4 +1,4 @@
-"""Which other sheets the answers of a page fill, so that the page can say so before they are saved."""
+"""Works out which other sheets a page's answers will fill, so that the page can say so before saving."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -16,7 +16,7 @@ Following = Mapping[RecordVersion, Sequence[Question]]
 def shared_sheets(
     record: RecordVersion, questions: Sequence[Question], records: Sequence[RecordVersion], following: Following
 ) -> list[str]:
-    """Return the names of the sheets that any of `questions` fills."""
+    """Return the display names of the proposal's other sheets that answers to `questions` also fill."""
     others = [other for question in questions for other, _ in _filled(record, question, records, following)]
     return [_name_of(other, records) for other in dict.fromkeys(others)]
 
@@ -24,7 +24,9 @@ def shared_sheets(
 def shared_line(
     record: RecordVersion, question: Question, records: Sequence[RecordVersion], following: Following
 ) -> str:
-    """Return the cells that an answer fills; an empty text for one that stays on its own sheet."""
+    """Return a text that names the other sheets and cells that the question's answer also fills, or "" if there are
+    none.
+    """
     places = []
     for other, names in _filled(record, question, records, following):
         kind = kind_of(other)
@@ -50,7 +52,10 @@ def _name_of(sheet: RecordVersion, records: Sequence[RecordVersion]) -> str:
 
 
 def _lists_received_items(contract: RecordVersion, linkage: RecordVersion) -> bool:
-    """A contract lists both directions in one field, but an edit there reaches only what the linkage sends."""
+    """Return whether the contract's data items include the items that the linkage receives.
+
+    A contract lists both directions in one field, but editing that field updates only what the linkage sends.
+    """
     if not isinstance(contract, OutsourcingVersion) or not isinstance(linkage, LinkageVersion):
         return False
     return without_received(contract.items, linkage) != contract.items
@@ -79,7 +84,10 @@ def _filled(
 
 
 def _names_own_counterpart(record: RecordVersion, names: Sequence[str]) -> bool:
-    """A counterpart is filled in on a sheet of the same kind, but never replaced there."""
+    """Return whether `names` includes a counterpart field that the record has already filled in.
+
+    A counterpart is copied to another sheet of the same kind when first entered, but never replaced there.
+    """
     return any(name in names and record.serializable_value(name) for name in kind_of(record).counterpart)
 
 

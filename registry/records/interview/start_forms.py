@@ -33,7 +33,10 @@ _BUSINESS = Question(
 
 
 class StartPage(SheetPage):
-    """The page of the first of `kinds`. `preset`: the key of its 業務, where the URL names one."""
+    """The form for the first interview page, which fills in a sheet of `kinds[0]` before the draft exists.
+
+    `preset` is the pk of the activity version to preselect, if the URL names one.
+    """
 
     def __init__(
         self,
@@ -130,10 +133,13 @@ class StartPage(SheetPage):
         return Plan(self._department(), [self.kinds[0], *further], activity, name)
 
     def arguments(self) -> PageArguments:
-        """A blank leaves what the new sheet has from its 業務 and its department."""
+        """Return the arguments for saving the first sheet.
+
+        Blank values are omitted, so that the new sheet keeps the defaults from its activity and department.
+        """
         arguments = super().arguments()
         arguments["values"] = {name: value for name, value in self.values.items() if not is_empty(value)}
-        if "subject" in self.names and not self.plan().activity_name:  # else it would be named as the proposal
+        if "subject" in self.names and not self.plan().activity_name:  # otherwise it would get the proposal's title
             arguments["values"] = {"subject": ""} | dict(arguments["values"])
         makes_file = question_definitions.questions()["makes_file"]
         arguments["answers"] = {**self.answers, makes_file: self.answers.get(makes_file) or [stored_answers.LEFT_OPEN]}

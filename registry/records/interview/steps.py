@@ -1,4 +1,4 @@
-"""Which questions a proposal's sheets are asked, and where a draft goes on."""
+"""Decides which questions each sheet of a proposal is asked, and on which page a draft resumes."""
 
 from collections.abc import Callable, Sequence
 
@@ -23,7 +23,7 @@ from registry.records.sheets.kinds.base import is_empty
 
 
 def found_by(rule: str, record: RecordVersion) -> tuple[str, ...]:
-    """Return the items or places that a check finds on this one sheet."""
+    """Run the check with the code `rule` on this sheet alone, and return the items or places that it finds."""
     finding = RULES[rule].find(Reading(record.proposal, [record], []))
     return finding.parts if finding else ()
 
@@ -40,10 +40,13 @@ _CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
 
 
 def applies(question: Question, record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
-    """An answer stays in view, and can be changed, when its condition no longer holds. `records`: of the proposal."""
+    """Return whether the question is asked on this record. `records` are the proposal's sheets.
+
+    An answered question stays visible, and can be changed, even if its condition is no longer met.
+    """
     if not question.when or question.answer(record) not in ([], [stored_answers.LEFT_OPEN]):
         return True
-    if question.when == "sheet":  # it only finds out whether another sheet is needed
+    if question.when == "sheet":  # asked only to find out whether another sheet is needed
         return question.may_call_for_more(records)
     if question.when == "linked_contract":
         return may_end_a_linkage(record, records)
@@ -51,16 +54,22 @@ def applies(question: Question, record: RecordVersion, records: Sequence[RecordV
 
 
 def _is_alike(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
-    """Of one kind, only the sheets of two activities with one counterpart share answers."""
+    """Return whether two sheets of the same kind may share an answer to the question.
+
+    They must be for different activities and have the same counterpart.
+    """
     target = question.target(record)
-    # A choice replaces the whole of a one-line field, where a long text keeps its other lines.
+    # A choice replaces a one-line field whole, whereas a long text keeps its other lines.
     replaced = [target] if target and not isinstance(record._meta.get_field(target), TextField) else []
     names = [*kind_of(record).counterpart, *replaced]
     return sharing.are_of_two_activities(record, earlier) and not sharing.differing(record, earlier, names)
 
 
 def follows(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
-    """Whether one answer serves both sheets: both are asked it, about one partner, and say the same so far."""
+    """Return whether two sheets share one answer to the question.
+
+    They do if both are asked it, they concern the same partner, and their answers agree so far.
+    """
     if not all(question in questions_of(one) and applies(question, one, ()) for one in (record, earlier)):
         return False
     if type(record) is type(earlier) and not _is_alike(record, earlier, question):
@@ -74,7 +83,10 @@ def follows(record: RecordVersion, earlier: RecordVersion, question: Question) -
 
 
 def _is_implied(question: Question, record: RecordVersion, earlier: Sequence[RecordVersion]) -> bool:
-    """The contract that a cloud's linkage has called for gets its data over the line."""
+    """Return whether the record's answer is already implied by the earlier sheet that required this one.
+
+    For example, the contract added for a cloud linkage gets its data through that linkage.
+    """
     for caller in earlier:
         implied = [code for code, choice in question.choices.items() if choice.calls_for == kind_of(caller).code]
         if implied and question.answer(record) == implied and kind_of(record) in chosen_for(caller):
@@ -83,7 +95,10 @@ def _is_implied(question: Question, record: RecordVersion, earlier: Sequence[Rec
 
 
 def _is_answered_by(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
-    """A contract takes its first day from a linkage, and is still asked for its last."""
+    """Return whether the `earlier` sheet fully answers the question for `record`.
+
+    A partial answer is not enough: a contract takes its first day from a linkage, but is still asked for its last.
+    """
     if not follows(record, earlier, question):
         return False
     if type(record) is type(earlier):
@@ -99,14 +114,20 @@ def followers(
     *,
     fills_earlier: bool = False,
 ) -> dict[RecordVersion, list[Question]]:
-    """The other sheets of `records` for which `record` answers some of `questions`, each with these."""
+    """Return a dict from each other sheet that shares answers with `record` to the `questions` that it shares.
+
+    Only later sheets count, unless `fills_earlier` is set.
+    """
     others = [other for other in records if other != record and (fills_earlier or other.position > record.position)]
     shared = {other: [question for question in questions if follows(other, record, question)] for other in others}
     return {one: its for one, its in shared.items() if its}
 
 
 def questions_left(record: RecordVersion, records: Sequence[RecordVersion]) -> list[Question]:
-    """Return those that no earlier sheet answers, also the ones that an answer on its page may still call for."""
+    """Return the questions for the record's page that no earlier sheet answers.
+
+    Follow-up questions that an answer on the page may still reveal are included.
+    """
     earlier = [other for other in records if other.position < record.position]
     makes_file = questions()["makes_file"]
     of_proposal = [makes_file] if not earlier and (record.pk is None or makes_file.answer(record)) else []
@@ -131,12 +152,19 @@ def _is_awaited(record: RecordVersion, records: Sequence[RecordVersion]) -> bool
 
 
 def first_awaited(among: Sequence[RecordVersion], records: Sequence[RecordVersion]) -> RecordVersion | None:
-    """Return the first new sheet with open questions. A change is made on its sheet."""
+    """Return the first sheet in `among` that has open questions, or None.
+
+    Changes are skipped, because they are edited on the sheet and not in the interview.
+    """
     return next((record for record in among if not record.is_change and _is_awaited(record, records)), None)
 
 
 def resume_url(user: User, proposal: Proposal) -> str:
-    """The first page with open questions, else 回答の確認. A returned draft opens there."""
+    """Return the URL at which to resume a draft: the first page with open questions, else the answer review
+    (回答の確認).
+
+    A returned draft always opens at the review, and one without sheets at the page for adding one.
+    """
     records = proposal.records()
     if not records:
         return reverse("add_record", args=[proposal.pk])

@@ -1,4 +1,4 @@
-"""How the answers to choices are stored: {key of the question: [codes]}. It imports no model."""
+"""The storage format of answers to multiple-choice questions: {question key: [choice codes]}. It imports no model."""
 
 from collections.abc import Mapping, Sequence
 
@@ -9,22 +9,25 @@ from nerima_core.web.interview import fixture
 Stored = Mapping[str, Sequence[str]]
 
 OTHER, UNCONFIRMED = "other", "unconfirmed"
-OWN = f"{OTHER}:"  # leads the clerk's own words
-LEFT_OPEN = "left_open"  # counts as 未確認, but nobody chose that, so no cell prints it
-UNPRINTED = "unprinted"  # 未確認 of a choice with its own cell, where earlier releases printed UNCONFIRMED
+OWN = f"{OTHER}:"  # prefix of the free text entered for "other"
+LEFT_OPEN = "left_open"  # skipped: counts as unconfirmed (未確認), but no cell prints it
+UNPRINTED = "unprinted"  # 未確認 that its cell does not print; earlier releases stored and printed UNCONFIRMED
 UNKNOWN = frozenset({UNCONFIRMED, LEFT_OPEN, UNPRINTED})
 CHOOSE = "選択してください。分からない場合は「未確認」を選択します。"
-ADDED = {OTHER: "その他", UNCONFIRMED: "未確認"}  # to the choices of every question
+ADDED = {OTHER: "その他", UNCONFIRMED: "未確認"}  # added to the choices of every question
 
 
 def _coded(key: str, label: str) -> str:
-    """Return the code of a label that release 0.4.0 stored; any other text is the clerk's own."""
+    """Return the code for a choice label stored by release 0.4.0. An unknown label becomes free text for "other"."""
     codes: dict[str, str] = fixture("interview-released")[key].get("choices", {}) | {"未確認": UNCONFIRMED}
     return codes.get(label, OWN + label)
 
 
 def read(stored: Stored) -> dict[str, list[str]]:
-    """Also of a row that release 0.4.0 wrote: it is tracked, so it keeps its labels until its next save."""
+    """Return stored answers as {question key: [choice codes]}, converting the labels that release 0.4.0 stored.
+
+    Such a row keeps its labels until its next save, because it is tracked in the audit trail.
+    """
     keys = {one["label"]: key for key, one in fixture("interview-released").items()}
     return {
         keys.get(name, name): [_coded(keys[name], label) for label in answer] if name in keys else list(answer)
@@ -33,27 +36,30 @@ def read(stored: Stored) -> dict[str, list[str]]:
 
 
 def words(key: str, answer: Sequence[str]) -> str:
-    """An answer as a person reads it."""
+    """Return the answer to the question `key` as display text."""
     labels = ADDED | {code: one["label"] for code, one in fixture("interview")["questions"][key]["choices"].items()}
     labels |= dict.fromkeys(UNKNOWN, labels[UNCONFIRMED])
     return "、".join(labels.get(code) or code.removeprefix(OWN) for code in answer)
 
 
 def lasting(stored: Stored) -> dict[str, list[str]]:
-    """The answers that a 変更 takes over."""
+    """Return the stored answers that a change (変更) inherits: all except those that apply to one filing only."""
     questions = fixture("interview")["questions"]
     return {key: answer for key, answer in read(stored).items() if not questions[key].get("per_filing")}
 
 
 def merged(own: Stored, old: Stored, new: Stored) -> dict[str, list[str]]:
-    """`own`, with the `new` answer to each lasting question that it still answers as `old` does."""
+    """Return `own`, with each inheritable answer that still equals the one in `old` replaced by the one in `new`."""
     answers, before, after = read(own), lasting(old), lasting(new)
     taken = {key: after.get(key, []) for key in before | after if answers.get(key) == before.get(key)}
     return {key: answer for key, answer in (answers | taken).items() if answer or key not in taken}
 
 
 class AnswersField(models.JSONField):
-    """The audit trail shows it in words. To migrations it is a plain JSONField."""
+    """A JSONField for interview answers, which the audit trail shows as readable text.
+
+    Migrations see a plain JSONField.
+    """
 
     def in_words(self, stored: Stored) -> str:
         questions = fixture("interview")["questions"]

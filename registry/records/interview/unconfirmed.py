@@ -1,4 +1,4 @@
-"""未確認: the answers of a sheet that nobody has confirmed yet. No check counts as passed on such an answer."""
+"""Finds a sheet's unconfirmed (未確認) answers. No check counts as passed on such an answer."""
 
 import re
 import unicodedata
@@ -13,7 +13,8 @@ from registry.records.models import RecordVersion
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.kinds import kind_of
 
-# How such a sentence ends. 「所在不明」 and 「未確認の口座」 speak of something else.
+# Matches the end of a sentence that says "unknown". 「所在不明」 and 「未確認の口座」 mean something else and do not
+# match.
 _UNKNOWN = re.compile(
     r"(?:^|[はが:、(\s])(?:現在|まだ)?(?:未確認|不明|不詳|要確認|確認中|調査中|[分わ]か(?:らない|りません))(?:です|である)?\)?$"
     r"|(?:未確認|[にをへ]確認中)(?:です|である)?\)?$"
@@ -22,7 +23,10 @@ _SENTENCE = re.compile(r"[^。\n]+")
 
 
 class Unconfirmed(NamedTuple):
-    """`check`: the code of the rule that depends on it, if any. `url`: where it is answered."""
+    """An unconfirmed answer.
+
+    `check` is the code of the check that depends on it, if any; `url` is where to answer it.
+    """
 
     label: str
     check: str
@@ -38,16 +42,23 @@ def says_unknown(text: str) -> bool:
 
 
 def confirmed_part(text: str) -> str:
-    """「ログの点検は未確認」 has a check's keywords and does not answer it."""
+    """Return `text` without the sentences that say that something is unknown or unconfirmed.
+
+    A sentence such as 「ログの点検は未確認」 contains a check's keywords but must not satisfy the check.
+    """
     return _SENTENCE.sub(lambda found: "" if _is_unknown(found[0]) else found[0], text)
 
 
 def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> list[Unconfirmed]:
-    """Chosen, typed, or left open where 未確認 is the default. `records`: of its proposal."""
+    """Return the record's unconfirmed answers, whether selected, written as text, or left blank where that means
+    未確認.
+
+    `records` are the proposal's sheets.
+    """
     if record.is_end:
         return []
     kind, found, own = kind_of(record), [], set()
-    checks: dict[str, str] = {}  # by field
+    checks: dict[str, str] = {}  # field name to check code
     for question in questions_of(record):
         checks |= dict.fromkeys(question.names(record), question.check)
         answer = question.answer(record)
@@ -66,7 +77,10 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
 
 
 def left_for_paper(records: Sequence[RecordVersion]) -> list[tuple[str, str, list[Question]]]:
-    """Return each sheet's name and page with the folded questions that were left open there. A 資料 needs them."""
+    """Return (sheet label, page URL, questions) for each sheet whose folded questions were skipped.
+
+    A paper (資料) needs the answers to these questions.
+    """
     found = []
     for record in records:
         folds = [group for group in groups()[kind_of(record).code] if group.is_folded]

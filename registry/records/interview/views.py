@@ -1,4 +1,4 @@
-"""The pages of the interview. 回答の確認 is the page of the steps that hand a draft on and approve it."""
+"""Views for the interview pages. The answer review page (回答の確認) is served by the approval steps instead."""
 
 from collections.abc import Callable, Mapping, Sequence
 from copy import copy
@@ -49,7 +49,9 @@ _QUESTIONNAIRE = {procedures.ANSWERED, *QuestionsForm.base_fields} - {"kind", "a
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def find_procedures(request: SignedInRequest) -> HttpResponse:
-    """The page of the `kind` that a link names. Without one, the questionnaire for those who cannot tell."""
+    """Show the first interview page for the `kind` in the URL, or else the questionnaire that finds the right
+    procedure.
+    """
     kinds = [KINDS[code] for code, _ in intentions() if code in request.GET.getlist("kind")]
     if kinds and _QUESTIONNAIRE.isdisjoint(request.GET):
         return _start(request, kinds)
@@ -88,7 +90,7 @@ def _keep_unread(request: SignedInRequest, asked: SheetPage, record: RecordVersi
 
 
 def _with_sections[Page: SheetPage](sections: NewSections, make: Callable[[], Page]) -> Page:
-    """The page is made again after a 課 was added."""
+    """Return the page that `make` builds, building it again if the request adds a department (課)."""
     made = []
 
     def form() -> BaseForm:
@@ -110,7 +112,10 @@ def _choose_source(request: SignedInRequest, kind: RecordKind, own: int | None =
 
 
 def _ask_about_renewal(request: SignedInRequest, source: RecordVersion | None) -> HttpResponse | None:
-    """A copy is a further contract. The next term of the same one is its 年度更新, also with another company."""
+    """Return a page that suggests the yearly renewal (年度更新) if the contract being copied is due for it, else None.
+
+    A copy is an additional contract. The next term of the same contract is a renewal, even with another company.
+    """
     if source is None or request.method == "POST" or request.GET.get("beside") == request.GET["copy"]:
         return None
     contract = awaiting_renewal(source, timezone.localdate())
@@ -123,7 +128,10 @@ def _ask_about_renewal(request: SignedInRequest, source: RecordVersion | None) -
 def _next_url(
     request: SignedInRequest, record: RecordVersion, records: Sequence[RecordVersion], source: RecordVersion | None
 ) -> str:
-    """A further sheet is filled from the one that was filed with `source`."""
+    """Return where to go after saving an interview page, usually the next sheet with open questions or the review page.
+
+    If the answers were copied from `source`, a next sheet of another kind is prefilled from the same earlier proposal.
+    """
     if home := paused(request):
         return home
     if "paper" in request.GET:
@@ -155,7 +163,7 @@ def _render(request: SignedInRequest, asked: SheetPage, context: Mapping[str, ob
 
 @require_safe
 def resume_proposal(request: SignedInRequest, pk: int) -> HttpResponse:
-    """To where the draft goes on; to its page for those who cannot edit it now."""
+    """Redirect to the page at which the draft resumes, or to the proposal's page if the user cannot edit it."""
     proposal = rules.find(PROPOSALS, request.user, "resume_proposal", pk=pk)
     if not rules.may_on(request.user, "edit_proposal", proposal):
         return htmx_redirect(request, proposal)
@@ -168,7 +176,8 @@ def resume_proposal(request: SignedInRequest, pk: int) -> HttpResponse:
 def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sections: NewSections) -> HttpResponse:
     data = request.POST if request.method == "POST" else None
     try:
-        rows = kind.model.objects.select_related("proposal").only("proposal")  # `records` reads the sheet itself
+        # the full sheet is loaded with `records` below
+        rows = kind.model.objects.select_related("proposal").only("proposal")
         record = rules.find(rows, request.user, "answer_questions", pk=pk)
     except rules.NotPermitted as refusal:
         if data is None:
@@ -179,7 +188,7 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
     if "earlier" in request.GET:
         return _choose_source(request, kind, pk)
     records = record.proposal.records()
-    record = next((copy(one) for one in records if one == record), record)  # it was read with its related rows
+    record = next((copy(one) for one in records if one == record), record)  # this instance has its related rows loaded
     source = copy_source(request, answer_reuse.sources(request.user, kind)) if "copy" in request.GET else None
     if not record.is_change and (question := _ask_about_renewal(request, source)):
         return question

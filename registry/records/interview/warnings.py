@@ -1,4 +1,4 @@
-"""What a changed answer leaves behind, said on the next page."""
+"""Flash messages about the effects of a changed answer: leftover sentences, and added or unneeded sheets."""
 
 from collections.abc import Sequence
 
@@ -19,7 +19,10 @@ def warn_of_sentences(request: SignedInRequest, remaining: Sequence[str]) -> Non
 
 
 def warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion, records: Sequence[RecordVersion]) -> None:
-    """An answer that is taken back removes no sheet: somebody may have written in it."""
+    """Warn about sheets that remain although no answer requires them any more.
+
+    They are not removed automatically, because somebody may have written in them.
+    """
     called = {*chosen_for(before)} & {*map(kind_of, records)}
     for kind in called - {kind for sheet in records for kind in chosen_for(sheet)}:
         words = "不要な場合は、「回答の確認」で「この記録票を削除」を押してください。"

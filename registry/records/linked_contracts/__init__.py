@@ -1,4 +1,4 @@
-"""A contract and the 電算結合 of the same service, which change, are renewed and end together.
+"""Pairs of a contract and the linkage (電算結合) for the same service, which are changed, renewed and ended together.
 
 Start at `sheets.py`, which finds the other sheet of a pair.
 """

@@ -1,4 +1,4 @@
-"""A 変更 of one sheet of a pair takes the other into its filing."""
+"""Extends a change (変更) of a contract or linkage to its paired record, within the same proposal."""
 
 from copy import copy
 from datetime import date
@@ -27,9 +27,11 @@ _REASON = "同じサービスの記録票と併せて変更するため"
 
 @transaction.atomic
 def change_with(draft: RecordVersion, *, actor: Actor) -> PairSheet | None:
-    """Return the other sheet's change in the draft's filing. A new one has the draft's day, partner and last day.
+    """Add a change of the paired contract or linkage to the draft's proposal, unless it has one, and return that
+    change.
 
-    Returns None where the other record is over by then. Raises DomainError.
+    A new change takes over the draft's effective date, changed partner and shared last day.
+    Returns None if there is no paired record or it has ended by then. Raises DomainError.
     """
     change = cast(PairSheet, lock_record(draft))
     records = change.proposal.records()
@@ -57,7 +59,11 @@ def change_with(draft: RecordVersion, *, actor: Actor) -> PairSheet | None:
 
 
 def follow_days(before: RecordVersion, *, actor: Actor) -> None:
-    """Move the days that the filing's other change had in common with a draft. `before` is that draft as it was."""
+    """Update the paired record's change in the same proposal so that the dates it shared with an edited draft still
+    match.
+
+    `before` is the draft as it was before the edit.
+    """
     if not (isinstance(before, PairSheet) and before.is_change):
         return
     records = before.proposal.records()
@@ -76,7 +82,10 @@ def follow_days(before: RecordVersion, *, actor: Actor) -> None:
 
 
 def end_together(one: PairSheet, other: PairSheet) -> bool:
-    """A link may also end with a yearly contract whose sheet goes on."""
+    """Return whether a paired contract and linkage end on the same day, or are both open-ended.
+
+    A linkage may also end with the term of a yearly contract whose sheet continues.
+    """
     last_day = last_day_of(other)
     if last_day and last_day == _end_of_term(one):
         return True
@@ -90,7 +99,10 @@ def _partner(before: PairSheet, after: PairSheet) -> dict[str, object]:
 
 
 def _last_day(before: PairSheet, after: PairSheet, other: PairSheet, its_day: date | None) -> dict[str, object]:
-    """Return what gives `other`, which ended on `its_day`, the new last day of the sheet with which it ends."""
+    """Return the field values that move the last day of `other` along with that of its paired sheet, or {} if it stays.
+
+    `before` and `after` are the paired sheet around the edit. `its_day` is the previous last day of `other`.
+    """
     if _lacks_last_day(after):
         return {}
     first_day = kind_of(other).period(other)[0]
@@ -108,7 +120,10 @@ def _end_of_term(sheet: PairSheet) -> date | None:
 
 
 def _lacks_last_day(sheet: PairSheet) -> bool:
-    """A change from a day after its period asks for a new one."""
+    """Return whether the sheet is an outsourcing with a fixed period whose last day is blank.
+
+    This happens in a change that starts after the old period, which needs a new last day.
+    """
     return isinstance(sheet, OutsourcingVersion) and bool(sheet.period_from) and not sheet.period_to
 
 

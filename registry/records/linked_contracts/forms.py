@@ -1,4 +1,4 @@
-"""How a form offers the other sheet of a pair."""
+"""Form fields that ask whether an action also applies to the paired contract or linkage."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -36,7 +36,10 @@ def _items_of(sheet: RecordVersion) -> list[str]:
 
 
 class PairQuestion:
-    """What a cell of a 変更 asks about the other sheet. `names` are the cell's fields."""
+    """The question, added to a cell's form in a change (変更), whether the paired contract or linkage changes too.
+
+    `names` are the cell's fields.
+    """
 
     def __init__(
         self, form: RecordForm, record: RecordVersion, names: Collection[str], records: Sequence[RecordVersion]
@@ -76,7 +79,10 @@ class PairQuestion:
         return self.form[FIELD] if FIELD in self.form.fields else None
 
     def read(self, changed: Collection[str]) -> None:
-        """Set `is_wanted` from a valid form in which the fields `changed` differ, or demand the answer."""
+        """Set `is_wanted` from the valid form if a `changed` field concerns the pair.
+
+        Add an error if the answer is missing.
+        """
         if self.field is None or {*_PARTNER, *_LAST_DAYS, *_ITEMS}.isdisjoint(changed):
             return
         answer = self.form.cleaned_data[FIELD]

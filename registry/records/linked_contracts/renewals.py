@@ -1,4 +1,4 @@
-"""The 電算結合 that a line of the 年度更新 takes with its contract."""
+"""Finds the linkage (電算結合) that is renewed or ended with each contract in the yearly renewal (年度更新)."""
 
 from collections import Counter
 from collections.abc import Mapping
@@ -14,16 +14,20 @@ from registry.records.models.renewals import is_followed
 
 @dataclass
 class Linkages:
-    """By the contract's key. `separate` are of its 業務 and partner, but cannot be told to be its own."""
+    """The linkages found for contracts, keyed by the contract version's pk.
+
+    `offered` can be renewed or ended with the contract. `separate` have its activity and partner, but are not clearly
+    its own.
+    """
 
     offered: dict[int, LinkageVersion] = field(default_factory=dict)
     separate: dict[int, list[LinkageVersion]] = field(default_factory=dict)
 
 
 def linkages_of(last_days: Mapping[OutsourcingVersion, date]) -> Linkages:
-    """Return the links that last until each contract's last day.
+    """Return, for each contract, the related linkages that are in force on its last day.
 
-    What was imported or filed apart has no pair yet, and is offered where neither sheet has another match.
+    A linkage that was imported or filed separately is not paired yet. It is offered if neither sheet has another match.
     """
     found = Linkages()
     rows = list(_undecided(list(last_days)))
@@ -49,7 +53,7 @@ def linkages_of(last_days: Mapping[OutsourcingVersion, date]) -> Linkages:
 
 
 def _undecided(contracts: list[OutsourcingVersion]) -> QuerySet[LinkageVersion]:
-    """Return the links that may be theirs, and whose own future is still open."""
+    """Return the linkage versions that may belong to the contracts and have no change or end filed or confirmed."""
     answers = PeriodEnd.objects.filter(linkageversion=OuterRef("pk"), until=OuterRef("valid_to"))
     of_activities = Q(activity__in={contract.activity_id for contract in contracts})
     of_activities |= Q(activity_name__in={contract.activity_name for contract in contracts})

@@ -1,4 +1,4 @@
-"""Makes the pairs: of the sheets that are filed or renewed together."""
+"""Services that pair a contract with a linkage when they are filed or renewed together."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -17,7 +17,10 @@ _ACCEPTED = (*WAITING, *SETTLED)
 
 
 def pair_sheets(records: Sequence[RecordVersion], *, actor: Actor, action: str) -> None:
-    """Pair the sheets of one filing that have the same partner and 業務. A link for two contracts has no pair."""
+    """Pair each linkage in `records` with the contract that has the same partner and activity.
+
+    A linkage that matches two contracts is not paired.
+    """
     sheets = [record for record in records if not record.is_end]
     contracts = [sheet for sheet in sheets if isinstance(sheet, OutsourcingVersion)]
     for linkage in sheets:
@@ -29,7 +32,10 @@ def pair_sheets(records: Sequence[RecordVersion], *, actor: Actor, action: str) 
 
 
 def pair(contract: OutsourcingVersion, linkage: LinkageVersion, *, actor: Actor, action: str) -> None:
-    """Pair a link that has no contract yet. It replaces one that was given up, or is over when it begins."""
+    """Pair the linkage with the contract, unless the linkage is already paired or superseded.
+
+    The contract's existing linkage is replaced only if it was abandoned or ends before the new one begins.
+    """
     identity = Linkage.objects.get(pk=linkage.linkage_id)
     if identity.contract_id is not None or linkage.is_superseded:
         return
@@ -44,7 +50,7 @@ def pair(contract: OutsourcingVersion, linkage: LinkageVersion, *, actor: Actor,
 
 @transaction.atomic
 def pair_past_filings(*, actor: Actor) -> None:
-    """Pair what releases up to 1.0.0 accepted together, the newest filing first."""
+    """Pair the contracts and linkages that releases up to 1.0.0 accepted in one proposal, newest proposal first."""
     unpaired = LinkageVersion.objects.filter(status__in=_ACCEPTED, linkage__contract=None)
     contracts = OutsourcingVersion.objects.filter(status__in=_ACCEPTED, outsourcing__paired_linkage=None)
     filings = Proposal.objects.filter(pk__in=unpaired.values("proposal")).filter(pk__in=contracts.values("proposal"))

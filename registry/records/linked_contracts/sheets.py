@@ -1,4 +1,7 @@
-"""Finds the other sheet of a pair. The pair rests while its two have different departments or partners."""
+"""Finds the other sheet of a paired contract and linkage.
+
+A pair is inactive while its two records have different departments or partners.
+"""
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
@@ -19,7 +22,10 @@ PairSheet = OutsourcingVersion | LinkageVersion
 
 
 def _have_one_owner(one: PairSheet, other: PairSheet, day: date) -> bool:
-    """Whoever may act on one may act on the other. After a split that takes more than a successor in common."""
+    """Return whether both sheets belong to the same department, or to departments with exactly the same successors.
+
+    Then whoever may act on one may act on the other. After a split, one successor in common is not enough for that.
+    """
     if one.owner == other.owner:
         return True
     day = max(day, timezone.localdate())
@@ -42,13 +48,16 @@ def are_of_one_service(contract: OutsourcingVersion, linkage: LinkageVersion) ->
 
 
 def go_together(one: PairSheet, other: PairSheet, day: date) -> bool:
-    """Return whether two versions of a pair still describe one service. A 未定 partner is the other's."""
+    """Return whether a paired contract and linkage still share their partner and department.
+
+    An undecided (未定) partner matches any partner. The feature for the kind of `other` must also be switched on.
+    """
     has_one_partner = one.partner_is_open or other.partner_is_open or have_one_partner(one, other)
     return has_one_partner and _have_one_owner(one, other, day) and features.is_on(kind_of(other).code)
 
 
 def last_day_of(sheet: RecordVersion) -> date | None:
-    """Return the last day that the sheet itself names."""
+    """Return the last day written on the sheet, or None if it is open-ended."""
     end = kind_of(sheet).period(sheet)[1]
     return end - timedelta(days=1) if end else None
 
@@ -66,7 +75,10 @@ def other_versions(record: RecordVersion) -> QuerySet:
 
 
 def paired_sheet(record: RecordVersion, day: date) -> PairSheet | None:
-    """Return the other record's last version that has begun by `day`, or else its first."""
+    """Return the paired contract's or linkage's last version that has begun by `day`, or else its first.
+
+    Returns None if the record has no active pair.
+    """
     if not isinstance(record, PairSheet):
         return None
     line = list(other_versions(record).filter(valid_from__isnull=False, is_superseded=False).order_by("valid_from"))
@@ -77,20 +89,22 @@ def paired_sheet(record: RecordVersion, day: date) -> PairSheet | None:
 
 
 def sheet_beside(record: RecordVersion, day: date) -> PairSheet | None:
-    """Return the other sheet as of the record's own day that is nearest to `day`."""
+    """Return the paired record's version as of the day nearest to `day` within this version's validity, or None."""
     day = max(day, record.valid_from or day)
     return paired_sheet(record, min(day, record.last_day or day))
 
 
 def lasting_beyond(record: RecordVersion, day: date) -> PairSheet | None:
-    """Return the other sheet, unless its record is over after `day`."""
+    """Return the paired record's version as of `day` if that record continues after `day`, else None."""
     lasting = other_versions(record).filter(Q(valid_to=None) | Q(valid_to__gt=day + timedelta(days=1)))
     return paired_sheet(record, day) if lasting.filter(valid_from__isnull=False, is_superseded=False).exists() else None
 
 
 @contextmanager
 def refusal_of_pair(other: RecordVersion) -> Iterator[None]:
-    """Say that a refusal is about the other sheet, and how to go on without it."""
+    """Re-raise a DomainError from the block with a message that names the paired sheet and says how to go on without
+    it.
+    """
     try:
         yield
     except DomainError as refusal:
@@ -99,7 +113,7 @@ def refusal_of_pair(other: RecordVersion) -> Iterator[None]:
 
 
 def tabs_of(record: RecordVersion, day: date) -> list[tuple[str, RecordVersion]]:
-    """Return both sheets with their labels, the contract first."""
+    """Return (label, sheet) for the record and its pair, the contract first, or [] if it has no pair."""
     other = sheet_beside(record, day)
     if other is None:
         return []
@@ -108,7 +122,10 @@ def tabs_of(record: RecordVersion, day: date) -> list[tuple[str, RecordVersion]]
 
 
 def is_paired(kind: RecordKind) -> Exists | Value:
-    """Return the condition that a version's record has a pair, which spares the page of any other a query."""
+    """Return an annotation that tells whether a version's record is paired.
+
+    It saves unpaired records' pages a query.
+    """
     if kind is OUTSOURCING:
         return Exists(Linkage.objects.filter(contract=OuterRef("outsourcing")))
     if kind is LINKAGE:
@@ -117,7 +134,7 @@ def is_paired(kind: RecordKind) -> Exists | Value:
 
 
 def paired_among(record: RecordVersion, records: Iterable[RecordVersion]) -> PairSheet | None:
-    """Return the other sheet where it is one of `records`."""
+    """Return the sheet in `records` that is paired with `record` in the same proposal, or None."""
     others = [other for other in records if isinstance(other, PairSheet) and type(other) is not type(record)]
     paired = set(other_versions(record).filter(proposal=record.proposal_id)) if others else set()
     return next((other for other in others if other in paired), None)

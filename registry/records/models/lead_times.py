@@ -1,4 +1,4 @@
-"""提出期限の定め: how long before its start the office wants a proposal."""
+"""Lead times (提出期限の定め): how long before a record's start the office wants its proposal."""
 
 from typing import ClassVar
 
@@ -13,7 +13,10 @@ _KINDS = {"outsourcing": "外部委託", "linkage": "電算結合", "out-of-purp
 
 
 class LeadTime(TrackedModel):
-    """The municipality's own rule; there is no default. Of several that apply, the longest holds."""
+    """A municipality's rule on how many days before the start a proposal must be submitted.
+
+    There is no default. If several rules apply, the longest lead time is used.
+    """
 
     days = models.PositiveSmallIntegerField(
         "開始日の何日前",

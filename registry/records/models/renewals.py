@@ -1,4 +1,6 @@
-"""年度更新: what a department decides about its yearly contracts, and its head approves at once."""
+"""Models for the yearly renewal (年度更新), in which a department's head approves its contract decisions
+as one batch.
+"""
 
 from django.db import models
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
@@ -18,7 +20,7 @@ from registry.records.states import Status
 
 
 class BatchStatus(models.TextChoices):
-    """年度更新の状態."""
+    """The approval status of a yearly renewal batch (年度更新)."""
 
     DRAFT = "draft", "下書き"
     AWAITING_HEAD = "awaiting_head", "課長承認待ち"
@@ -30,7 +32,7 @@ OPEN = (BatchStatus.DRAFT, BatchStatus.AWAITING_HEAD)
 
 
 class RenewalChoice(models.TextChoices):
-    """What becomes of a contract."""
+    """A department's decision on one contract in the yearly renewal."""
 
     NONE = "", "未選択"
     RENEW = "renew", "そのまま更新"
@@ -39,10 +41,13 @@ class RenewalChoice(models.TextChoices):
 
 
 class RenewalBatch(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
-    """年度更新: a department works on one at a time."""
+    """A department's yearly renewal (年度更新) of its contracts, approved as a whole.
+
+    A department works on one at a time.
+    """
 
     department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="所管課")
-    fiscal_year = models.PositiveSmallIntegerField("年度")  # in which most of the new periods begin
+    fiscal_year = models.PositiveSmallIntegerField("年度")  # the year in which most of the new terms begin
     status = models.CharField("状態", max_length=16, choices=BatchStatus, default=BatchStatus.DRAFT)
     written_by = models.ForeignKey(User, models.PROTECT, related_name="+", verbose_name="起案者")
     approved_by = models.ForeignKey(
@@ -62,24 +67,24 @@ class RenewalBatch(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     @property
     def table_url(self) -> str:
-        """Where its department marks the contracts."""
+        """The URL of the renewal table of the batch's department."""
         return table_url(self.department)
 
     @property
     def shown_state(self) -> ShownState:
-        """A returned batch is a draft again, but says so."""
+        """The batch's status for display. A draft that the department head returned is shown as returned (差戻し)."""
         if self.status == BatchStatus.DRAFT and self.return_reason:
             return ShownState("returned", "差戻し")
         return ShownState("decided" if self.status == BatchStatus.APPROVED else self.status, self.get_status_display())
 
 
 def table_url(department: Department) -> str:
-    """The table of a department's contracts."""
+    """Return the URL of the department's contract renewal table."""
     return reverse("renew_contracts", query={"department": department.pk})
 
 
 class RenewalLine(TrackedModel):
-    """One contract of a batch. Without a choice it is no part of it."""
+    """One contract in a renewal batch. A line without a choice is not part of the renewal."""
 
     batch = models.ForeignKey(RenewalBatch, models.PROTECT, related_name="lines", verbose_name="年度更新")
     record = models.ForeignKey(OutsourcingVersion, models.PROTECT, related_name="+", verbose_name="外部委託記録票")
@@ -92,7 +97,7 @@ class RenewalLine(TrackedModel):
     linkage = models.ForeignKey(
         LinkageVersion, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="併せて扱う電算結合記録票"
     )
-    # A 変更 has its draft once it is saved. The others get theirs from the approval, unless they run out by themselves.
+    # Set for a change when it is saved, and for other lines on approval. Null for a contract that simply expires.
     proposal = models.ForeignKey(Proposal, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="案件")
     exclusion = models.CharField("対象外の理由", max_length=200, blank=True)
     draft: OutsourcingVersion | None = None  # set by `yearly_contracts.with_drafts`
@@ -113,25 +118,34 @@ class RenewalLine(TrackedModel):
 
     @property
     def takes_linkage(self) -> bool:
-        """A link that outlasts the contract needs no renewal, but does end with it."""
+        """Whether the line's linkage is renewed or ended together with the contract.
+
+        A linkage that outlasts the contract needs no renewal, but does end with it.
+        """
         if self.linkage is None:
             return False
         return self.choice == RenewalChoice.END or self.linkage.last_day == self.last_day
 
 
 def holding_lines() -> QuerySet[RenewalLine]:
-    """Return the lines whose draft goes to the head with their batch. A transferred draft goes its own way."""
+    """Return the lines of open batches whose draft proposal goes to the department head with the batch.
+
+    A draft that was transferred to another department is excluded, and proceeds separately.
+    """
     is_own = Q(proposal__department=F("batch__department")) | Q(proposal__transferred_to=F("batch__department"))
     return RenewalLine.objects.filter(is_own, batch__status__in=OPEN, proposal__status=Status.DRAFT)
 
 
 def is_held() -> Q:
-    """Return the condition that a version is the draft of such a line."""
+    """Return a filter for versions whose draft proposal is part of an open renewal batch."""
     return Q(proposal__in=holding_lines().values("proposal"))
 
 
 def is_followed(model: type[OutsourcingVersion | LinkageVersion]) -> Exists:
-    """Return the condition that a change or an end of a version is filed outside an open 年度更新."""
+    """Return a filter for versions that have a change or an end filed outside an open renewal batch.
+
+    Cancelled, withdrawn and rejected ones do not count.
+    """
     versions: QuerySet = model.objects.all()
     followers = versions.filter(~is_held(), replaces=OuterRef("pk"), is_called_off=False)
     return Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))

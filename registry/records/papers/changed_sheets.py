@@ -1,11 +1,13 @@
-"""Reads why a record was changed or ended, for a paper that tells of it."""
+"""Reads why a record was changed or ended, for use in a paper (資料)."""
 
 from nerima_core.history.actions import typed_reason
 from registry.records.models import RecordVersion
 
 
 def reason_of(record: RecordVersion) -> str:
-    """Return the reason that was typed when it was filed, as the record's own page shows it."""
+    """Return the reason entered when the change or end was filed, as the record's page shows it; "" for
+    a new record.
+    """
     if record.is_end:
         return record.end_reason
     if not record.is_change:

@@ -1,4 +1,4 @@
-"""The items of a checklist, with those of an earlier default that a stored list has answered."""
+"""Finds checklist items that a stored checklist has answered but that only an older default layout contains."""
 
 from collections.abc import Collection, Mapping
 from typing import Any
@@ -10,7 +10,7 @@ Item = Mapping[str, str]
 
 
 def former_items(layout: Mapping[str, Any], answered: Collection[str]) -> list[Item]:
-    """Of the `answered` keys, those that only an earlier default has. None in a wording of that time."""
+    """Return the answered items that only an older default layout has; `[]` if the layout has no `former_mark`."""
     wording = layout["wording"]
     if "former_mark" not in wording:
         return []

@@ -1,6 +1,6 @@
-"""特記事項: the contract's clauses, as an attachment of the proposal that needs no paper.
+"""Finds a contract's privacy clauses (特記事項), which can be attached to a proposal without a paper (資料).
 
-It bears the name under which the default papers list it, so a paper prints the same attachment.
+The attachment has the name under which the default papers list it, so a paper prints the same attachment.
 """
 
 from typing import Any
@@ -13,12 +13,15 @@ NAME = "個人情報の保護および管理に関する特記事項"
 
 
 def attached_to(proposal: Proposal) -> int | None:
-    """The key of the attachment, once it has a content."""
+    """Return the pk of the proposal's clauses attachment (特記事項), or None if it has none with a file or text."""
     return _with_content(proposal.pk).first()
 
 
 def attached(proposal: str) -> Subquery:
-    """`attached_to` as an annotation; `proposal` names the column of the proposal's key."""
+    """Return a subquery for the pk of a proposal's non-empty clauses attachment (特記事項).
+
+    `proposal` names the outer query's column with the proposal's pk.
+    """
     return Subquery(_with_content(OuterRef(proposal))[:1])
 
 

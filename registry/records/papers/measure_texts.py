@@ -1,4 +1,6 @@
-"""The sheets' protective measures in a new paper, each under the side that takes it."""
+"""Copies the sheets' protective measures into a new paper (資料), each under the party that takes it:
+ward or partner.
+"""
 
 from collections.abc import Mapping, Sequence
 
@@ -6,11 +8,13 @@ from registry.records.interview.question_definitions import measures_of, questio
 from registry.records.models import RecordVersion, Side
 from registry.records.papers.layouts import EMPTY_ITEM, Wording, measure_side, sections_of
 
-_UNKNOWN = ""  # the side of a line that a clerk wrote or reworded
+_UNKNOWN = ""  # for a line that a clerk wrote or reworded, whose party is unknown
 
 
 def measure_texts(wording: Wording, texts: Mapping[str, str], records: Sequence[RecordVersion]) -> dict[str, str]:
-    """Return the `texts` of the sections for measures, with the measures of `records` added."""
+    """Return the texts of the paper's sections on protective measures, by section key, with the records' measures
+    added.
+    """
     known_sides = _sides_of_sentences(records)
     waiting = {line: known_sides.get(line, _UNKNOWN) for line in measures_of(records)}
     sections = sections_of(wording, "measures")
@@ -24,7 +28,7 @@ def measure_texts(wording: Wording, texts: Mapping[str, str], records: Sequence[
             rest = _take(waiting, measure_side(section, ""))
         items = [f"・{line}" for line in rest]
         if any(map(_is_heading, first_lines)):
-            lines = items + lines  # below a heading, they would be credited to its side
+            lines = items + lines  # placed below a heading, they would be attributed to that party
         else:
             lines += items
         filled[section["key"]] = "\n".join(lines)
@@ -47,7 +51,10 @@ def _sides_of_sentences(records: Sequence[RecordVersion]) -> dict[str, str]:
 
 
 def _fill_items(section: Wording, lines: Sequence[str], waiting: dict[str, str], has_contract: bool) -> list[str]:
-    """Number each side's measures in place of its empty item, which stays for the clerk where it has none."""
+    """Return `lines` with each empty placeholder item replaced by that party's measures, numbered.
+
+    The measures used are removed from `waiting`. If a party has none, its placeholder stays for the clerk.
+    """
     filled = []
     side = _UNKNOWN
     for line in lines:

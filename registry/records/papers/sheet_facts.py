@@ -1,4 +1,4 @@
-"""What a new paper takes from the sheets (記録票) of its proposal."""
+"""Prefills a new paper (資料) from the sheets (記録票) of its proposal."""
 
 from collections.abc import Sequence
 
@@ -10,7 +10,7 @@ from registry.records.sheets.kinds import PROVISION, kind_of
 from registry.records.sheets.values import written
 
 _START = ("changed_on", "linked_on", "period_from", "continues_from")
-# By the key of a section: the fields that may hold its text. The first that a sheet has filled in counts.
+# Maps a section's key to the fields that may supply its text. The first one that a sheet has filled in is used.
 _FIELDS = {
     "name": ("subject", "activity_name"),
     "purpose": ("purpose",),
@@ -24,14 +24,18 @@ _FIELDS = {
     "period": _START,
     "applied_on": ("applied_on", *_START),
 }
-# The paper of a 目的外利用 serves an 外部提供 too, where the department is the one that provides.
+# The paper for an out-of-purpose use also serves a provision, in which the department is the provider.
 _PROVISION_FIELDS = _FIELDS | {"using": ("partner_name",), "providing": ("department_name",)}
-# These layouts ask for 登録業務の名称, not for a 件名, and for the reason without its legal ground.
+# Layouts ending in "-sheet" need the activity's name instead of the subject, and the reason without its legal ground.
 _SHEET_FIELDS = {"name": ("activity_name",), "reason": ("purpose",)}
 
 
 def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence[RecordVersion]) -> str:
-    """Under the headings of the section's `starter`; empty where the sheets say nothing that fits them."""
+    """Return the initial text of the paper's section `key`, taken from the sheets and put under the headings in
+    `starter`.
+
+    Returns "" if the sheets have nothing that fits those headings.
+    """
     kinds = ("out-of-purpose", "provision") if "criterion" in layout_code else layout_code
     sheets = [one for one in records if kind_of(one).code in kinds]
     headings = [line for line in starter.splitlines() if line.strip() not in ("", "(1)")]
@@ -57,7 +61,10 @@ def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence
 
 
 def _days(sheet: RecordVersion, key: str) -> str:
-    """An end is a copy of the sheet that it ends, whose days alone would read as a plan."""
+    """Return the sheet's start date or period as text for the section `key`, or its end date if it is an end (終了).
+
+    An end is a copy of the sheet that it ends, whose dates alone would read as a plan.
+    """
     if sheet.ends_on:
         return f"{format_date(sheet.ends_on)}で終了"
     first = _said([sheet], _FIELDS[key])
@@ -68,7 +75,9 @@ def _days(sheet: RecordVersion, key: str) -> str:
 
 
 def _items_used(sheet: WithGrounds) -> str:
-    """A 目的外利用記録票 lists no items, only their kinds (記録の種別)."""
+    """Return the sheet's data items, or else its item kinds (記録の種別), which are all that an out-of-purpose use
+    lists.
+    """
     kinds = [ItemKind(code).short for code in sheet.kinds if code != ItemKind.OTHER]
     return getattr(sheet, "items", "") or "、".join(filter(None, [*kinds, sheet.kinds_other]))
 

@@ -1,4 +1,5 @@
-"""Partners (相手方): who the other side of a 外部委託, 電算結合 or 外部提供 is, and from when.
+"""Partners (相手方): the other party of an outsourcing, linkage or provision record, and its changes over time.
 
-Start at `replacements.py` for another partner, or at `links.py` for the row of the register to which a sheet points.
+Start at `replacements.py` for a change to another partner, or at `links.py` for how a record is linked to the partner
+register.
 """

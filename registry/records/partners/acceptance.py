@@ -1,4 +1,4 @@
-"""What the office settles about partners when it accepts a proposal."""
+"""The partner fields of the form with which the privacy office accepts a proposal."""
 
 from collections import defaultdict
 from typing import cast
@@ -20,7 +20,11 @@ _RESERVE = "reserves_partner"
 
 
 class PartnerChoices:
-    """Adds to `form` one field for each name that is to be linked or changed, and one for all that are 未定."""
+    """A helper that adds the partner fields to a proposal's acceptance form and reads their answers.
+
+    It adds a field for each partner name that is to be linked or updated in the partner register, and one checkbox for
+    all undecided (未定) partners.
+    """
 
     def __init__(self, form: StepForm, records: list[RecordVersion]) -> None:
         self.form = form
@@ -49,7 +53,10 @@ class PartnerChoices:
         return [self.form[name] for name in (*self.sheets, *self.updates, _RESERVE) if name in self.form.fields]
 
     def validate(self) -> None:
-        """Require a choice about a new name or address, unless the office links the sheet to another row."""
+        """Add a form error unless the office has chosen whether the partner register takes a new name or address.
+
+        If the office links the records to another partner, no choice is needed and choosing the update is an error.
+        """
         if self.form.errors:
             return
         partners = self._partners()
@@ -80,20 +87,23 @@ class PartnerChoices:
 
 
 def _partner_field(sheet: Sheet, sent: str) -> forms.ChoiceField:
-    """Return the select of a sheet's row. `sent` is its submitted value, from a page that may be out of date."""
+    """Build the select field that links the record to an entry of the partner register.
+
+    `sent` is the field's submitted value, from a page that may be out of date.
+    """
     suggested = suggested_partner(sheet)
     choices: list[tuple[object, object]] = [(_NONE, "登録しない（総称、個人、複数の団体）")]
     book = PartnerBook()
     if (registered := book.find(sheet.partner_name)) is None:
         choices.insert(0, (_NEW, "新しい相手方として登録する"))
-    elif sent == _NEW:  # `link_partner` takes the row that was registered since the page was opened
+    elif sent == _NEW:  # `link_partner` reuses the partner that was registered after the page was opened.
         choices.insert(0, (_NEW, f"{registered}（登録済）"))
     today = timezone.localdate()
     partners = sorted(book.by_pk.values(), key=lambda partner: partner.name)
     known = [(partner.pk, partner.label_on(today)) for partner in partners]
     choices.append(("台帳にある相手方", known))
     if sent.isdecimal() and sent not in map(str, book.by_pk):
-        # The chosen row was struck out, and the browser would select the first choice in its place.
+        # The chosen partner has been struck out. Without this option the browser would select the first choice instead.
         choices.insert(0, ("", "所管課の記載のとおり"))
     return forms.ChoiceField(
         label=f"相手方の台帳（{sheet.partner_name}）",

@@ -1,4 +1,4 @@
-"""The sheets that a partner's new name, new address or merger would affect."""
+"""Finds the records that a partner's new name, new address or merger would affect."""
 
 from collections.abc import Collection
 from datetime import date

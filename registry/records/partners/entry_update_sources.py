@@ -1,6 +1,6 @@
-"""A sheet's name and address of its partner are copies (`registry.entry_updates`).
+"""Entry updates (変更の一括反映) that copy a partner's new name or address into accepted records.
 
-Drafts follow by `register.facts`.
+See `registry.activities.entry_updates`. Drafts are handled by `registry.records.register.facts`.
 """
 
 from collections import defaultdict
@@ -31,7 +31,7 @@ from registry.records.register.services.timelines import Sheets
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind, kind_of
 from registry.records.states import Route, Status
 
-Events = dict[int, list[tuple[date, dict[str, str]]]]  # by partner, each with its day
+Events = dict[int, list[tuple[date, dict[str, str]]]]  # partner pk -> (effective date, change)
 _NOTE = "{day}に{user}が登録した、相手方の名称・住所の変更の一括反映です。承認を経ずに届出済となりました。"
 
 
@@ -43,7 +43,11 @@ def _read_events() -> Events:
 
 
 class SheetSource(CopiedFactSource):
-    """A sheet gets a 変更 from the day, which needs no approval. One that has not begun by then changes in place."""
+    """Base entry update source for the partner name and address printed on one kind of record.
+
+    An update adds a change version (変更) from the effective date, without approval. A version that begins on or after
+    that date is edited in place.
+    """
 
     kind: ClassVar[RecordKind]
     fields = ["partner_name", "partner_address"]
@@ -109,13 +113,14 @@ def _is_same_address(address: str, other: str) -> bool:
 
 
 def _split(version: Sheet, values: Mapping[str, object], log: UpdateLog) -> Sheet:
-    """End `version` on the log's day, and return the 変更 that goes on from there within the same period."""
+    """End `version` on `log.on`, and create and return a change version (変更) that continues it with `values`."""
     change = cast(Sheet, copy_for_change(version, _proposal_for(version, log), position=1))
     set_start(change, log.on)
     if isinstance(change, WithPeriod):
         change.change_kind = ChangeKind.DATED
         change.period_began = version.first_day
-        if change.period_from and not change.period_to:  # its written period is over, and it goes on by its clause
+        # The stated period is over, and the record runs on under its continuation clause.
+        if change.period_from and not change.period_to:
             change.continues_from = change.period_from
             change.period_from = BLANK
     kind_of(change).derive(change)

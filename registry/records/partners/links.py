@@ -1,4 +1,4 @@
-"""The row of the register of partners to which an accepted sheet points."""
+"""Links accepted records to their entries in the partner register."""
 
 from typing import cast
 from uuid import uuid4
@@ -13,22 +13,28 @@ from registry.records.partners.replacements import PartnerChange, changes_partne
 
 
 def with_partners(records: list[RecordVersion]) -> list[Sheet]:
-    """Return those that name a partner of their own. An end only repeats its record's."""
+    """Return the records that have a partner field, except end records, which only repeat the ended
+    record's partner.
+    """
     return [cast(Sheet, record) for record in records if isinstance(record, WithPartner) and not record.is_end]
 
 
 def keeps_link(sheet: Sheet) -> bool:
-    """Return whether it is a 変更 that leaves the name as the office has accepted it."""
+    """Return whether the record replaces an accepted version with the same partner name, and so keeps its link."""
     return sheet.replaces is not None and is_same_name(cast(Sheet, sheet.replaces).partner_name, sheet.partner_name)
 
 
 def new_partner(sheet: Sheet) -> Partner:
-    """Return an unsaved row for the name on `sheet`."""
+    """Return an unsaved Partner with the name and address on `sheet`."""
     return Partner(name=sheet.partner_name.strip(), address=sheet.partner_address, token=uuid4())
 
 
 def suggested_partner(sheet: Sheet) -> Partner | None:
-    """Return the row that it gets unless the office chooses otherwise, unsaved for an unknown name."""
+    """Return the Partner that the record is linked to unless the office chooses otherwise.
+
+    The Partner is unsaved if the name is new. Return None if the partner is undecided (未定) or needs no register
+    entry.
+    """
     if sheet.partner_is_open:
         return None
     former = cast(Sheet | None, sheet.replaces)
@@ -42,16 +48,20 @@ def suggested_partner(sheet: Sheet) -> Partner | None:
 
 
 def link_partner(sheet: Sheet, partner: Partner | None, write: WriteContext) -> None:
-    """Point `sheet` to `partner`, which is registered if it is new. The caller saves the sheet."""
+    """Set `sheet.partner`, first saving `partner` to the register if it is new. The caller saves the sheet."""
     if partner is not None and partner.pk is None:
         lock_partner_names()
-        # Another sheet or another transaction may just have registered it.
+        # Another record or transaction may just have registered this name.
         partner = partner_named(partner.name) or partner.store_as(write.actor, action=write.action, reason=write.reason)
     sheet.partner = partner
 
 
 def follow_correction(record: RecordVersion, before: RecordVersion, answer: str, write: WriteContext) -> None:
-    """正誤: the name was misspelt, or the sheet had named the wrong partner all along. The caller saves the sheet."""
+    """Update the record's partner link, and if needed the Partner itself, after a correction (正誤).
+
+    `answer` says whether the name was only misspelt or the record had named the wrong partner. The caller saves the
+    record.
+    """
     if not isinstance(record, WithPartner):
         return
     sheet = cast(Sheet, record)
@@ -71,7 +81,10 @@ def follow_correction(record: RecordVersion, before: RecordVersion, answer: str,
 
 
 def _correct_row(partner: Partner, sheet: Sheet, stored: Sheet, write: WriteContext) -> None:
-    """A row that serves one record alone has taken its slip from it."""
+    """Copy a corrected name or address to the Partner, if only this record uses it and it has no dated changes.
+
+    Such a Partner got the mistake from this record.
+    """
     values = {}
     if partner.name == stored.partner_name != sheet.partner_name and partner_named(sheet.partner_name) is None:
         values["name"] = sheet.partner_name.strip()

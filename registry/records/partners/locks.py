@@ -1,4 +1,4 @@
-"""The lock that keeps two transactions from giving the register of partners the same name."""
+"""The lock that prevents two transactions from adding the same name to the partner register."""
 
 from django.db import connection
 

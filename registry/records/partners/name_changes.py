@@ -1,6 +1,6 @@
-"""A new name or address is one event of the partner, with a day.
+"""Records a partner's new name or address as a dated event in `Partner.detail_changes`.
 
-`entry_update_sources.py` offers it to the other sheets.
+`entry_update_sources.py` then suggests the change for the partner's other records.
 """
 
 from datetime import date
@@ -22,9 +22,10 @@ from registry.records.sheets.kinds import kind_of
 
 
 def change_details(partner: Partner, *, name: str, address: str, old_address: str, on: date, sheet: str = "") -> None:
-    """Set a new `name`, and an `address` that replaces `old_address`, without saving. The old name stays searchable.
+    """Give the partner a new name or address and log the change as of `on`. Does not save.
 
-    A sheet may have a branch's address, whose move leaves the partner's own as it is.
+    The old name stays searchable. The partner's own address is replaced only if it is blank or equals `old_address`,
+    because a record may carry a branch's address.
     """
     change = {"old_name": "", "new_name": "", "old_address": "", "new_address": ""}
     if name != partner.name:
@@ -42,14 +43,17 @@ def change_details(partner: Partner, *, name: str, address: str, old_address: st
 
 
 class NewDetails(NamedTuple):
-    """The name and address that a 変更 would give its partner. Each is empty if the register stays as it is."""
+    """The new name and address that a change version (変更) would give its partner. Each is "" if unchanged."""
 
     name: str
     address: str
 
 
 def new_details(sheet: Sheet, partner: Partner) -> NewDetails | None:
-    """Return what a 変更 that keeps `partner` says about it and the register lacks, or None if there is nothing."""
+    """Return the name and address on a change version (変更) that the register lacks for `partner`.
+
+    Return None if nothing is new, or if the version is not a change that keeps `partner`.
+    """
     former = cast(Sheet | None, sheet.replaces)
     if former is None or former.partner_id != partner.pk or changes_partner(sheet):
         return None
@@ -68,9 +72,10 @@ def new_details(sheet: Sheet, partner: Partner) -> NewDetails | None:
 
 
 def record_event(change: RecordVersion, write: WriteContext) -> None:
-    """Give the register the new name or address of a 変更 that takes effect, if the office has chosen that.
+    """Write the new name or address on a change version (変更) to the partner register, if the office chose that.
 
-    If the office was not asked, as in a renewal that only a department head approves, it is notified instead.
+    Call it when the change takes effect. If the office was not asked, as in a renewal that only a department head
+    approves, it is notified instead.
     """
     sheet = cast(Sheet, change)
     if (partner := _changed_partner(change)) is None or sheet.updates_partner is False:
@@ -96,7 +101,10 @@ def record_event(change: RecordVersion, write: WriteContext) -> None:
 
 
 def follow_event(change: RecordVersion, write: WriteContext) -> None:
-    """Move the event with the 変更 that brought it, or take it back if that has lost its force."""
+    """Redate the partner's name or address change to the start of the version that caused it.
+
+    Undo the name or address change if that version no longer has a start date.
+    """
     if (partner := _changed_partner(change)) is None:
         return
     event = next((row for row in partner.detail_changes if row["sheet"] == _key_of(change)), None)
@@ -122,7 +130,7 @@ def _take_back(partner: Partner, event: dict[str, str]) -> None:
 
 
 def _changed_partner(change: RecordVersion) -> Partner | None:
-    """Return, locked, the partner of which a 変更 prints another name or address."""
+    """Lock and return the partner whose name or address differs on this change version (変更), or return None."""
     if not (isinstance(change, WithPartner) and change.partner_id and change.is_change) or change.is_end:
         return None
     former = cast(Sheet, change.replaces)

@@ -1,4 +1,4 @@
-"""Names of partners (相手方): which spellings mean the same one."""
+"""Normalizes and compares partner (相手方) names, and looks partners up by any spelling."""
 
 import re
 import uuid
@@ -11,7 +11,7 @@ from django.db.models import Q
 from nerima_core.common.text import name_key
 from registry.records.models import Partner
 
-# Legal forms and their usual abbreviations. ㈱ and the like fold to the bracketed ones.
+# Legal forms and their usual abbreviations. Normalization turns ㈱ and the like into the bracketed forms.
 _LEGAL_FORMS = {
     "株式会社": ["(株)"],
     "有限会社": ["(有)"],
@@ -39,11 +39,11 @@ _SIMILARITY = 0.8
 _AND = re.compile(r"[、,/・\n]|および|及び")
 
 
-@lru_cache(maxsize=4096)  # an import asks several times for each row
+@lru_cache(maxsize=4096)  # an import calls this several times for each row
 def partner_key(name: str) -> str:
-    """The same for all spellings of a name: ㈱ＮＴＴデータ = 株式会社 NTTデータ.
+    """Return a comparison key that is equal for all spellings of a name: ㈱ＮＴＴデータ = 株式会社 NTTデータ.
 
-    The place of the legal form counts: 株式会社見本 and 見本株式会社 may be two companies.
+    The position of the legal form matters: 株式会社見本 and 見本株式会社 may be two companies.
     """
     return _ABBREVIATION.sub(lambda found: _SPELT_OUT[found[0]], name_key(name))
 
@@ -53,37 +53,46 @@ def is_same_name(name: str, other: str) -> bool:
 
 
 def partner_named(name: str) -> Partner | None:
-    """The partner of the register that bears or bore the name, in any spelling."""
+    """Return the Partner whose current or former name matches `name` in any spelling, or None."""
     if not name.strip():
         return None
     book = PartnerBook()
-    # Earlier releases let two rows differ in their spelling alone.
+    # Prefer an exact match, because earlier releases allowed two partners that differ only in spelling.
     return next((partner for partner in book.by_pk.values() if partner.name == name.strip()), book.find(name))
 
 
 def bare_name(name: str) -> str:
-    """The key without its legal form."""
+    """Return the name's `partner_key` without its legal form, such as 株式会社."""
     return _LEGAL_FORM.sub("", partner_key(name))
 
 
 def is_similar_name(name: str, other: str) -> bool:
-    """A likeness can deceive, so it serves only to ask in an import, and to read what old releases stored."""
+    """Return whether two partner names are nearly equal, ignoring their legal forms.
+
+    Similarity can mislead, so use it only to raise a question in an import, or to read data from old releases.
+    """
     return SequenceMatcher(None, bare_name(name), bare_name(other)).ratio() >= _SIMILARITY
 
 
 def names_several(name: str) -> bool:
-    """Return whether it lists companies. Those in brackets, such as the members of a 共同企業体, do not count."""
+    """Return whether the name lists several companies.
+
+    Companies in brackets, such as the members of a joint venture (共同企業体), do not count.
+    """
     outside = _BRACKETED.sub("", _ABBREVIATION.sub(lambda found: _SPELT_OUT[found[0]], normalize("NFKC", name)))
     return sum(bool(_LEGAL_FORM.search(part)) for part in _AND.split(outside)) > 1
 
 
 def names_one_body(name: str) -> bool:
-    """Return whether it looks like one body, and not like a list, a class or a person. The office has the last word."""
+    """Return whether the name looks like a single organization rather than a list, a category or a person.
+
+    This is only a guess, which the office can overrule.
+    """
     return not (names_several(name) or _NO_BODY.search(_BRACKETED.sub("", normalize("NFKC", name)).strip()))
 
 
 class PartnerBook:
-    """All partners by their present and former names, read in one query, and those that are yet to be saved."""
+    """An in-memory index of partners by current and former name, loaded in one query. It can take unsaved ones too."""
 
     def __init__(self, *, locking: bool = False, among: Q | None = None) -> None:
         rows = Partner.objects.filter(among or Q()).order_by("pk")
@@ -96,11 +105,11 @@ class PartnerBook:
                 self._by_key.setdefault(partner_key(former["name"]), partner)
 
     def find(self, name: str) -> Partner | None:
-        """The partner that bears or bore the name, in any spelling."""
+        """Return the Partner whose current or former name matches `name` in any spelling, or None."""
         return self._by_key.get(partner_key(name))
 
     def key(self, name: str) -> str:
-        """The same for all names of one partner."""
+        """Return a comparison key that is equal for all current and former names of one partner."""
         partner = self.find(name)
         return partner_key(partner.name if partner else name)
 
@@ -110,15 +119,15 @@ class PartnerBook:
         return partner
 
     def names(self) -> list[str]:
-        """Present and former."""
+        """Return the current and former names of all loaded partners."""
         return [name for row in self.by_pk.values() for name in (*(one["name"] for one in row.former_names), row.name)]
 
     def add(self, name: str) -> Partner:
-        """An unsaved partner, which other spellings of the name find from now on."""
+        """Create an unsaved Partner, and index it so that `find` returns it for any spelling of the name."""
         return self._index(Partner(name=name, token=uuid.uuid4()))
 
     def alias(self, name: str, partner: Partner) -> None:
-        """Find `partner` by this name too, unless it is another's."""
+        """Index `partner` under `name` too, unless the name already belongs to another partner."""
         self._by_key.setdefault(partner_key(name), partner)
 
     def _index(self, partner: Partner) -> Partner:

@@ -1,4 +1,4 @@
-"""A partner's whole story: each of its periods on a record, with the certificate that closes a contract."""
+"""A partner's history: its periods on each record, with the certificate of data return that closes a contract."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -17,7 +17,7 @@ from registry.records.sheets.kinds import OUTSOURCING, RecordKind
 
 @dataclass
 class PartnerPeriodRow:
-    """`sheet` is the period's version that is nearest to today."""
+    """A row of a partner's history: one period on one record. `sheet` is the period's version nearest to today."""
 
     kind: RecordKind
     period: CompanyPeriod
@@ -34,7 +34,7 @@ class PartnerPeriodRow:
 
 
 def story_of(partner: Partner, user: User, day: date) -> list[PartnerPeriodRow]:
-    """Return what `user` may open, also of the partners that it has succeeded. The newest comes first."""
+    """Return the periods of the partner and its predecessors on the records that `user` may view, newest first."""
     partners = with_predecessors([partner])
     lines = []
     for kind in PARTNER_KINDS:
@@ -48,7 +48,7 @@ def story_of(partner: Partner, user: User, day: date) -> list[PartnerPeriodRow]:
 
 
 def _periods(versions: list[Sheet], kind: RecordKind) -> list[CompanyPeriod]:
-    """A partner that returns to a record after another has a second period."""
+    """Group a partner's versions into periods. Returning to a record after another partner starts a new period."""
     periods = []
     for _, (first, *later) in groupby(versions, lambda version: version.serializable_value(kind.identity)):
         periods.append(CompanyPeriod([first], set()))

@@ -1,4 +1,4 @@
-"""The period of each partner of a record, derived from the record's versions."""
+"""Derives from a record's versions the period during which each partner held the record."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -17,7 +17,7 @@ from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, Recor
 
 PARTNER_KINDS = (OUTSOURCING, LINKAGE, PROVISION)
 Sheet = OutsourcingVersion  # or another kind with a partner, whose columns have the same names
-# The home keeps its tasks until a column that they read changes, so the periods of contracts read few.
+# The home page caches its tasks until a column that they read changes, so contract periods load few columns.
 _COLUMNS = (
     "outsourcing", "replaces", "valid_from", "valid_to", "is_superseded", "activity_name", "partner", "partner_turn",
     "period_from", "period_to", "continues_from", "continuing_clause",
@@ -27,7 +27,11 @@ _COLUMNS = (
 
 @dataclass(eq=False)
 class CompanyPeriod:
-    """`versions` are in force one after the other. `keys` also has the company's drafts and superseded versions."""
+    """The period during which one company was a record's partner.
+
+    `versions` are its successive versions in force. `keys` has their primary keys and those of the company's drafts and
+    superseded versions.
+    """
 
     versions: list[OutsourcingVersion]
     keys: set[int]
@@ -59,18 +63,18 @@ class CompanyPeriod:
 
 
 def sheets_of(kind: RecordKind) -> QuerySet:
-    """Return all versions of one of `PARTNER_KINDS`."""
+    """Return a QuerySet of all record versions of `kind`, which is one of `PARTNER_KINDS`."""
     rows: QuerySet = kind.model.objects.all()
     return rows
 
 
 def is_same_partner(one: Sheet, other: Sheet) -> bool:
-    """Return whether two versions of one record have one partner."""
+    """Return whether two versions of the same record have the same partner."""
     return one.partner_turn == other.partner_turn or is_same_name(one.partner_name, other.partner_name)
 
 
 def handover_of(sheet: Sheet) -> Sheet | None:
-    """Return the version with which its partner took the record over, or None for the record's first partner."""
+    """Return the version with which this version's partner took the record over, or None for the first partner."""
     if not sheet.partner_turn:
         return None
     kind = kind_of(sheet)
@@ -85,7 +89,7 @@ def handover_of(sheet: Sheet) -> Sheet | None:
 
 
 def last_of_company(record: OutsourcingVersion) -> OutsourcingVersion:
-    """Return the version with which the company of `record` leaves the contract, or still has it."""
+    """Return the contract's last version with the same company as `record`."""
     if record.valid_to is None:
         return record
     if period := period_with(periods_of(record.outsourcing_id), record.pk):
@@ -95,7 +99,7 @@ def last_of_company(record: OutsourcingVersion) -> OutsourcingVersion:
 
 
 def last_of_former_company(record: OutsourcingVersion) -> OutsourcingVersion | None:
-    """Return the last version of the company from which `record` takes the contract over."""
+    """Return the previous company's last version if `record` hands the contract to a new company, otherwise None."""
     replaced = cast(OutsourcingVersion | None, record.replaces)
     if replaced is None or (replaced.partner_name == record.partner_name and not replaced.is_superseded):
         return None
@@ -104,14 +108,18 @@ def last_of_former_company(record: OutsourcingVersion) -> OutsourcingVersion | N
 
 
 def has_other_names() -> Exists:
-    """Return the condition that a version's contract has an accepted version with another name."""
+    """Return a query condition: the version's contract has an accepted version with a different partner name."""
     accepted = OutsourcingVersion.objects.filter(outsourcing=OuterRef("outsourcing"), valid_from__isnull=False)
     return Exists(accepted.exclude(partner_name=OuterRef("partner_name")))
 
 
 def company_periods(contracts: Iterable[int | None] | None = None) -> dict[int, list[CompanyPeriod]]:
-    """Return the periods by record, oldest first. A record whose versions all bear one name is left out."""
-    # `has_other_names` would compare each year's version of a contract with every other year's.
+    """Return a dict from contract pk to its company periods, oldest first.
+
+    Contracts whose versions all have the same partner name are left out. `contracts=None` means all contracts.
+    """
+    # Count the names instead of using `has_other_names`, which would compare each year's version of a contract with
+    # every other year's.
     counted = OutsourcingVersion.objects.order_by().values("outsourcing")
     counted = counted.annotate(names=Count("partner_name", distinct=True), accepted=Count("valid_from"))
     renamed = counted.filter(names__gt=1, accepted__gt=0)
@@ -129,23 +137,29 @@ def periods_of(contract: int | None) -> list[CompanyPeriod]:
 
 
 def period_with(periods: Sequence[CompanyPeriod], version: int | None) -> CompanyPeriod | None:
-    """Return None for a company that never took the contract over, and where there are no `periods`."""
+    """Return the company period that contains the version with this pk.
+
+    Return None if the version's company never took the contract over, or if `periods` is empty.
+    """
     return next((period for period in periods if version in period.keys), None)
 
 
 def period_on(periods: Sequence[CompanyPeriod], day: date) -> CompanyPeriod | None:
-    """Return the last period that has begun by `day`, or else the first."""
+    """Return the last company period that has begun by `day`, or else the first. Return None if there are none."""
     begun = [period for period in periods if period.first_day <= day]
     return begun[-1] if begun else next(iter(periods), None)
 
 
 def period_of_fact(periods: Sequence[CompanyPeriod], version: int | None, day: date) -> CompanyPeriod | None:
-    """A fact belongs to the company of the version that it names, and without one to the company of its day."""
+    """Return the company period of an entry: the period of its contract `version` if given, else that of `day`."""
     return period_with(periods, version) if version else period_on(periods, day)
 
 
 def periods_in(versions: Sequence[Sheet]) -> list[CompanyPeriod]:
-    """`versions`: all of one record, by their first days. A company that wins its contract again keeps its period."""
+    """Group all versions of one record, ordered by first day, into one period per successive company.
+
+    A company that wins its contract again keeps its period.
+    """
     line = [version for version in versions if version.valid_from and not version.is_superseded]
     periods: list[CompanyPeriod] = []
     for _, group in groupby(line, lambda version: version.partner_turn):

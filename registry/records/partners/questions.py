@@ -1,4 +1,4 @@
-"""Asks whoever changes a partner's name whether it is another partner."""
+"""The form question that asks whether an edited partner name means a different partner."""
 
 from typing import cast
 
@@ -17,11 +17,15 @@ from registry.records.sheets.kinds import kind_of
 FIELD = "partner_change"
 _STILL_ANOTHER = "still_another"  # a draft's earlier answer that another partner takes over
 _NOT_INHERITED = "別の相手方には、入力済みの住所などを引き継ぎません。"
-_ADDED = "added"  # never saved: an added partner has its own first day, so it needs a sheet of its own
+_ADDED = "added"  # never saved: an added partner has its own first day, so it needs its own record
 
 
 class PartnerChangeField(forms.ChoiceField):
-    """It is needed only with a new name, so the page shows a question and not a mistake."""
+    """Radio buttons that ask whether an edited partner name means the same partner or another.
+
+    An answer is required only when the name has changed, so the page presents a missing one as a question, not an
+    error.
+    """
 
     widget = forms.RadioSelect(CHIPS)
     is_needed = False
@@ -40,7 +44,10 @@ class PartnerChangeField(forms.ChoiceField):
 
 
 def ask_in_sheet(form: ProjectModelForm, sheet: Sheet) -> bool:
-    """Add the question where its answer decides something, and return whether it does. A 変更 starts on `sheet`."""
+    """Add the "same or another partner" question to a record's form where it matters, and return whether it was added.
+
+    If `sheet` is an accepted version, the form is one that starts a change (変更) from it.
+    """
     if not (sheet.valid_from or sheet.is_change):
         if has_partner_values(sheet):
             _ask_again(form, sheet, PartnerChange.RESPELT, _NOT_INHERITED)
@@ -67,14 +74,17 @@ def ask_in_sheet(form: ProjectModelForm, sheet: Sheet) -> bool:
 
 
 def _earlier_answer(sheet: Sheet, former: Sheet) -> str:
-    """Return the choice that keeps the draft's partner as it is, or "" while the draft has the accepted name."""
+    """Return the answer that keeps the draft's current partner, or "" if the draft still has the accepted name."""
     if is_same_name(sheet.partner_name, former.partner_name):
         return ""
     return _STILL_ANOTHER if changes_partner(sheet) else PartnerChange.SAME
 
 
 def _choices(sheet: Sheet, former: Sheet) -> list[tuple[str, str]]:
-    """Return the answers. Each names the company that it is about."""
+    """Return the choices of the partner question: replaced, renamed or joined by another.
+
+    Each names the old partner.
+    """
     old = f"「{former.partner_name}」"
     another: tuple[str, str] = (PartnerChange.ANOTHER, f"{old}から別の相手方に替わる（住所などは引き継がない）")
     if _earlier_answer(sheet, former) == _STILL_ANOTHER:
@@ -87,7 +97,10 @@ def _choices(sheet: Sheet, former: Sheet) -> list[tuple[str, str]]:
 
 
 def _may_name_third_partner(form: forms.BaseForm, sheet: Sheet, former: Sheet) -> bool:
-    """Return whether the new partner's name was retyped, so that its stored values may be another company's."""
+    """Return whether the user changed the name of a draft's replacement partner yet again.
+
+    The draft's stored partner values may then belong to a different company.
+    """
     answer = form.data.get(FIELD)
     if _earlier_answer(sheet, former) != _STILL_ANOTHER or answer in (PartnerChange.SAME, _ADDED):
         return False
@@ -111,7 +124,7 @@ def ask_in_correction(form: forms.BaseForm, sheet: Sheet) -> None:
 
 
 def _ask_again(form: forms.BaseForm, sheet: Sheet, same: PartnerChange, help_text: str) -> None:
-    """Add the question after the name, once the form was sent with a new one."""
+    """Add a required "is this the same partner?" field after the name, if the form was submitted with a new name."""
     if not _has_new_name(form, sheet):
         return
     field = PartnerChangeField(

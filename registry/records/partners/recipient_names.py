@@ -1,4 +1,7 @@
-"""A partner's name among a file's 経常的提供先 is a copy (`registry.entry_updates`)."""
+"""Entry updates for partner names in a personal file's list of regular recipients (経常的提供先).
+
+See `registry.activities.entry_updates`.
+"""
 
 import re
 from collections.abc import Iterator
@@ -14,18 +17,21 @@ from registry.records.models import Partner
 from registry.records.partners.names import PartnerBook, partner_key
 
 _SEPARATOR = re.compile(r"([、，,；;／/\r\n]+)")
-# A name may stand after a number or a bullet, and before a remark in brackets.
+# A name may follow a number or a bullet, and may be followed by a remark in brackets.
 _LISTED = re.compile(r"\s*(?:[(（]?\d+[)）.．\s]|[・①-⑳])?\s*(.+?)\s*(?:[(（][^(（]*[)）])?\s*")
 
 
 @register
 class RecipientNames(FileSource):
-    """Only a whole name counts: a name inside a sentence or inside another name is a person's text."""
+    """An entry update source that replaces renamed or merged partners in a file's list of regular recipients.
+
+    Only whole names match. A name inside a sentence or inside another name is treated as free text and left alone.
+    """
 
     fields, saved_in = ["recipients"], [Partner]
 
     def __init__(self) -> None:
-        # A name whose change was undone is no former name; only the trail has it.
+        # A name from an undone change is not in `former_names`, so read it from the audit trail.
         dropped = Partner.history.exclude(name__in=Partner.objects.values("name")).values_list("name", "id")
         self.earlier = {partner_key(name): pk for name, pk in dropped}
         successors = Partner.objects.filter(successor__isnull=False).values("successor")
@@ -54,7 +60,7 @@ class RecipientNames(FileSource):
         return self.book.find(name) or self.book.by_pk.get(self.earlier.get(partner_key(name), 0))
 
     def _change(self, partner: Partner, written: str, day: date) -> tuple[Cause, str] | None:
-        """The name that stands for it on `day`, where `written` is an earlier one."""
+        """Return the cause and the name that replaces `written` on `day`, or None if `written` is not outdated."""
         heir, since = partner, None
         while heir.successor_id and heir.succeeded_on and heir.succeeded_on <= day:
             heir, since = self.book.by_pk[heir.successor_id], heir.succeeded_on
@@ -67,7 +73,7 @@ class RecipientNames(FileSource):
 
 
 def _names(partner: Partner) -> list[tuple[str, date | None]]:
-    """The former ones, each with the day of its change."""
+    """Return the partner's former names, each with the date on which it was changed."""
     return [(row["name"], date_in(row, "until").start) for row in partner.former_names]
 
 
@@ -76,7 +82,10 @@ def _last_change(partner: Partner, day: date) -> date | None:
 
 
 def _replaced(parts: list[str], renamed: dict[str, str]) -> str:
-    """`parts` are names and separators in turn. A successor that the list already has is not named twice."""
+    """Rebuild the recipient list with the `renamed` names replaced, without repeating a name already listed.
+
+    `parts` alternates names and separators.
+    """
     kept = {partner_key(part) for part in parts[::2]}
     written = []
     for separator, part in zip(["", *parts[1::2]], parts[::2], strict=True):

@@ -1,6 +1,7 @@
-"""Another partner: it begins a period of its own, and takes none of the former one's values.
+"""Handles a record's change to another partner, who starts a new period and inherits no values from the old one.
 
-Whoever changes the name says which it is. The answer is kept as `partner_turn`, which one partner's versions share.
+Whoever edits the name says whether it is another partner. The answer is stored as `partner_turn`, a number shared by
+all of a record's versions with the same partner.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -22,38 +23,43 @@ from registry.records.sheets.fields import Owner
 from registry.records.sheets.kinds import OUTSOURCING, RecordKind, kind_of
 from registry.records.sheets.kinds.base import is_empty
 
-# These belong to one contract with the company. Its other fields outlast a renewal.
+# These fields belong to a single contract with the company. The company's other fields survive a renewal.
 _SIGNATURE = ("contract_number", "clauses_signed_on")
 _TERM = ("contract_from", "contract_to")
 
 
 class PartnerChange(StrEnum):
-    """What the person who edits a partner's name says of the edit."""
+    """The user's answer about what an edit of a partner's name means."""
 
-    ANOTHER = "another"  # the typed name replaces the partner that the draft named
+    ANOTHER = "another"  # the entered name replaces the partner that the draft named
     SAME = "same"  # the partner of the accepted sheet has a new name or address
     RESPELT = "respelt"  # the draft's partner stays, and its name is corrected
 
 
 def partner_fields(kind: RecordKind, without: Sequence[str] = ()) -> list[str]:
-    """Return the fields that hold for one partner alone. A field that no 変更 copies needs no guard."""
+    """Return the names of the record fields whose values are specific to one partner, except those in `without`.
+
+    Fields that a change (変更) never copies are left out, because they cannot reach another partner.
+    """
     return [name for name in kind.owned_by(Owner.COMPANY) if name not in (*kind.not_copied, *without)]
 
 
 def changes_partner(record: RecordVersion) -> bool:
-    """Return whether this is a 変更 to another partner."""
+    """Return whether the record is a change version (変更) that replaces the partner with another."""
     if not isinstance(record, WithPartner) or record.replaces is None:
         return False
     return not is_same_partner(cast(Sheet, record.replaces), cast(Sheet, record))
 
 
 def partner_change_of(change: RecordVersion) -> PartnerChange:
-    """Return the answer with which another sheet follows this 変更."""
+    """Return ANOTHER if this change version (変更) replaces the partner, else SAME, to apply it to
+    another record too.
+    """
     return PartnerChange.ANOTHER if changes_partner(change) else PartnerChange.SAME
 
 
 def is_known_name(sheet: Sheet, name: str) -> bool:
-    """Return whether `name` is a spelling of its partner's, or the register has it for that partner or a successor."""
+    """Return whether `name` refers to the record's partner: another spelling, a former name, or a merged company."""
     if is_same_name(sheet.partner_name, name):
         return True
     book = PartnerBook()
@@ -63,7 +69,7 @@ def is_known_name(sheet: Sheet, name: str) -> bool:
 
 
 def shared_values(sheet: Sheet, former: Sheet, names: Sequence[str]) -> list[str]:
-    """Return those of the fields in which `sheet` repeats a value or a row of `former`."""
+    """Return the fields among `names` in which `sheet` repeats a non-empty value or a list row of `former`."""
     shared = []
     for name in names:
         value = getattr(sheet, name)
@@ -79,9 +85,9 @@ def has_partner_values(sheet: Sheet) -> bool:
 
 
 def follow_partner(record: RecordVersion, before: RecordVersion, answer: str = "") -> None:
-    """Settle who the partner of an edited draft is, and take the former one's values off it or give them back.
+    """Decide whether an edited draft has a new partner, and clear or restore the partner-specific values to match.
 
-    `before` is the draft as it was saved. What is typed after this edit is the new partner's own.
+    `before` is the draft as last saved. Values entered after this edit belong to the new partner.
     """
     if not isinstance(record, WithPartner):
         return
@@ -121,7 +127,10 @@ def _follow_former(draft: Sheet, saved: Sheet) -> None:
 
 
 def _turn(draft: Sheet, saved: Sheet, answer: str) -> int | None:
-    """A 未定 partner is the one that is named next. Unanswered, an unknown name is another's."""
+    """Return the edited draft's `partner_turn`: the previous number for the same partner, another for a replacement.
+
+    Naming an undecided (未定) partner keeps the number. Without an answer, an unknown name counts as another partner.
+    """
     former = cast(Sheet, draft.replaces)
     if former.partner_is_open or is_empty(draft.partner_name):
         return former.partner_turn
@@ -143,7 +152,7 @@ def new_turn(sheet: Sheet) -> int:
 def _drop_values(draft: Sheet, former: Sheet, fields: Sequence[str]) -> None:
     names = shared_values(draft, former, fields)
     if isinstance(draft, OutsourcingVersion) and draft.contract_from.start == OUTSOURCING.period(draft)[0]:
-        # The former company serves no day of a term that begins with this change.
+        # A contract term that begins with this change cannot be the former company's, so keep it.
         names = [name for name in names if name not in _TERM or not draft.contract_from]
     for name in names:
         value = getattr(draft, name)
@@ -173,7 +182,10 @@ def _restore_values(draft: Sheet, former: Sheet) -> None:
 def _answers(
     sheet: Sheet, answers: stored_answers.Stored, names: Collection[str], source: stored_answers.Stored
 ) -> stored_answers.Stored:
-    """An answer goes with the value that it wrote: return `answers` with those of `source` for the fields `names`."""
+    """Return the interview `answers`, with those that fill the fields `names` replaced by the answers in `source`.
+
+    This keeps each answer together with the value that it wrote.
+    """
     keys = {question.key for question in questions_of(sheet) if question.target(sheet) in names}
     if not keys:
         return answers
@@ -182,7 +194,7 @@ def _answers(
 
 
 def _with_answers(version: Sheet, values: Mapping[str, Any], names: Collection[str], source: Sheet) -> dict[str, Any]:
-    """Return the `values` of a merge in which the fields `names` are those of `source`."""
+    """Return the merge `values` with the interview answers for the fields `names` taken from `source`."""
     answers = _answers(version, values.get("answers", version.answers), names, source.answers)
     others = {name: value for name, value in values.items() if name != "answers"}
     return (
@@ -197,7 +209,7 @@ def labels_of(names: Sequence[str], kind: RecordKind = OUTSOURCING) -> str:
 
 
 def merges_by_partner(change: Sheet, merges: Sequence[Merge]) -> Iterator[Merge]:
-    """Keep the fields of a change's partner out of another partner's later versions, and the reverse."""
+    """Adjust the merges of a change into later versions, so that partner-specific values never cross partners."""
     fields = partner_fields(kind_of(change))
     has_left = False
     for version, taken, kept in merges:
@@ -208,7 +220,7 @@ def merges_by_partner(change: Sheet, merges: Sequence[Merge]) -> Iterator[Merge]
             passed = {name: taken[name] for name in taken if name not in withheld}
             yield Merge(version, _with_answers(version, passed, withheld, version), [*kept, *withheld])
         elif takes_name and changes_partner(change):
-            # The version was filed for the partner that is leaving, so its own values are that partner's too.
+            # The version was filed for the outgoing partner, so its own partner-specific values are replaced too.
             values = {name: "" if name in _SIGNATURE else getattr(change, name) for name in fields if name not in _TERM}
             replaced = {name: value for name, value in values.items() if value or getattr(version, name)}
             merged = _with_answers(version, {**replaced, **taken}, replaced, change)

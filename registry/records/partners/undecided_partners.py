@@ -1,4 +1,7 @@
-"""Naming a 未定 partner is a detail of the contract: nobody approves it, unless the office has reserved it."""
+"""Fills in the name of an undecided (未定) partner on an accepted record.
+
+This is a contract detail that needs no approval, unless the office reserved it for review.
+"""
 
 from django.core.exceptions import ValidationError
 
@@ -26,7 +29,10 @@ def may_be_named(record: RecordVersion) -> bool:
 
 
 def name_partner(record: Sheet, name: str, address: str, write: WriteContext) -> None:
-    """Name it on the locked record and on its pair, in all versions that wait for it. Raises ValidationError."""
+    """Set the undecided (未定) partner's name and address on the locked record, and notify the office.
+
+    All versions of the record and of its paired record that await this partner are updated. Raises ValidationError.
+    """
     if type(record)(partner_name=name).partner_is_open:
         raise ValidationError({"partner_name": "決まった相手方の名称を入力してください。"})
     other = paired_sheet(record, first_day_of(record))

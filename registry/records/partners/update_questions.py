@@ -1,4 +1,4 @@
-"""The question at acceptance whether the register of partners takes a sheet's new name or address."""
+"""The acceptance form's question whether to copy a record's new partner name or address to the partner register."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -18,7 +18,10 @@ _KEEP = "keep"
 
 
 class UpdateField(forms.TypedChoiceField):
-    """A choice with nothing selected, shown with both names and the affected sheets. Unanswered, it is None."""
+    """Radio buttons that ask whether the partner register takes a new name or address. Cleans to None if unanswered.
+
+    Nothing is preselected. The help text shows the old and new values and the affected records.
+    """
 
     widget = forms.RadioSelect({"class": "boxes-v"})
 
@@ -35,7 +38,7 @@ class UpdateField(forms.TypedChoiceField):
         super().__init__(
             label=f"台帳にある「{partner}」の{parts}",
             choices=[
-                # The row's version is part of the value, so a page that showed another name cannot rename it.
+                # The value includes the partner's lock counter, so that a stale page cannot rename the partner.
                 (f"update-{partner.lock}", "すべての課について変更する"),
                 (_KEEP, "変更しない（この記録票だけの記載）"),
             ],
@@ -48,7 +51,10 @@ class UpdateField(forms.TypedChoiceField):
 
 
 def update_fields(sheets: Sequence[Sheet]) -> dict[str, UpdateField]:
-    """Return the form fields by name. Sheets that say the same about one partner share a field."""
+    """Return, by field name, an `UpdateField` for each new partner name or address on the records.
+
+    Records that make the same change to the same partner share a field.
+    """
     groups = defaultdict(list)
     for sheet in sheets:
         former = cast(Sheet | None, sheet.replaces)

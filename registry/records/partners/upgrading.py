@@ -1,4 +1,7 @@
-"""Gives the sheets of releases up to 1.0.0 their partners. Those releases told companies apart by their names."""
+"""The upgrade step that links records from releases up to 1.0.0 to the partner register.
+
+Those releases identified companies by name only.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -29,19 +32,22 @@ _REASON = "システムの更新に伴う、相手方の台帳への関連付け
 
 @transaction.atomic
 def link_stored_partners() -> None:
-    """Set `partner_turn` and `partner`, and nothing that a sheet prints. A sheet that has its turn is done."""
+    """Fill in `partner_turn` and `partner` on records from earlier releases, creating partners as needed.
+
+    Printed values do not change. Records whose versions all have a `partner_turn` are skipped.
+    """
     kinds = [kind for kind in PARTNER_KINDS if sheets_of(kind).filter(partner_turn=None).exists()]
     if not kinds:
         return
     stored = PartnerBook()
-    book = PartnerBook()  # learns the new rows, which must not decide a period
+    book = PartnerBook()  # Receives the new partners, which must not affect how versions are grouped into periods.
     for kind in kinds:
         for versions in _waiting_records(kind):
             by_record = defaultdict(list)
             for version in versions:
                 by_record[version.serializable_value(kind.identity)].append(version)
             companies = [company for own in by_record.values() for company in _set_turns(own, stored)]
-            # A company with several names comes first, so that other sheets find it by each of them.
+            # Link companies with several names first, so that other records find them by any of those names.
             companies.sort(key=lambda company: -len({sheet.partner_name for sheet in company}))
             rows = [_link(company, book) for company in companies]
             unsaved = {row.token: row for row in filter(None, rows) if row.pk is None}
@@ -56,7 +62,7 @@ def _waiting_records(kind: RecordKind) -> Iterator[list[Sheet]]:
 
 
 def _set_turns(versions: Sequence[Sheet], book: PartnerBook) -> list[list[Sheet]]:
-    """Return one record's versions by company."""
+    """Set `partner_turn` on the versions of one record, without saving, and return them grouped by company."""
     names = _Names(versions, book)
     line = [version for version in versions if version.valid_from and not version.is_superseded]
     turns = count()
@@ -66,7 +72,7 @@ def _set_turns(versions: Sequence[Sheet], book: PartnerBook) -> list[list[Sheet]
         version.partner_turn = line[position - 1].partner_turn if goes_on else next(turns)
     placed = {version.pk: version for version in line}
     for version in sorted(set(versions) - set(line), key=lambda version: version.pk):
-        # An open name that was filed later does not stand for a company that it has replaced.
+        # An undecided (未定) version that was filed later must not match the company that it replaced.
         others = [other for other in line if not (other.partner_is_open and version.pk < other.pk)]
         others.sort(key=lambda other: abs(first_day_of(other) - first_day_of(version)))
         if version.replaces_id in placed and not version.is_superseded:
@@ -81,7 +87,10 @@ def _set_turns(versions: Sequence[Sheet], book: PartnerBook) -> list[list[Sheet]
 
 
 def _link(versions: Sequence[Sheet], book: PartnerBook) -> Partner | None:
-    """Give one company's sheets one row. A company that has merged keeps its own."""
+    """Link one company's versions to a single Partner, new if necessary, and return it, or None if none applies.
+
+    A version that names a company that has since merged keeps that company's own Partner.
+    """
     named = [version for version in versions if version.partner_name.strip() and not version.partner_is_open]
     accepted = [version for version in named if version.status in (*WAITING, *SETTLED)]
     accepted.sort(key=lambda version: (first_day_of(version), version.pk), reverse=True)
@@ -103,7 +112,7 @@ def _link(versions: Sequence[Sheet], book: PartnerBook) -> Partner | None:
 
 
 class _Names:
-    """Compares the versions of one record as 1.0.0 did."""
+    """Decides whether two versions of one record name the same company, by the rules of release 1.0.0."""
 
     def __init__(self, versions: Sequence[Sheet], book: PartnerBook) -> None:
         self._versions = {version.pk: version for version in versions}
@@ -140,7 +149,10 @@ class _Names:
 
 
 def _corrected_names(version: Sheet) -> list[str]:
-    """Return the names that a 正誤 replaced and that meant the same company. Up to 0.7.0 it stored no answer."""
+    """Return the version's names from before a correction (正誤) that meant the same company.
+
+    Releases up to 0.7.0 stored no answer about that, so similar names count as the same company.
+    """
     written = version.history.filter(valid_from__isnull=False).order_by().values_list("partner_name", flat=True)
     alike = {name: is_similar_name(name, version.partner_name) for name in written}
     return [name for name, is_same in (alike | getattr(version, "corrected_names", {})).items() if is_same]

@@ -1,4 +1,4 @@
-"""必要な手続 and 業務登録: the procedures that a plan needs, their deadline, and a proposal's link to its activity.
+"""The procedures that a plan requires (必要な手続), their deadline, and a proposal's link to its activity (業務登録).
 
 Start at `procedures.py`.
 """

@@ -1,4 +1,7 @@
-"""What a proposal still lacks in the registers of activities and files (`registry.consistency`)."""
+"""Consistency rules that find what a proposal still lacks in the activity and file registers.
+
+See `registry.activities.consistency`.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
@@ -24,7 +27,10 @@ _YEAR = timedelta(days=365)
 
 
 class UnlinkedProviders(RecordRule):
-    """A use that names no registered activity is missing from the providing activity's pages."""
+    """A consistency rule that finds out-of-purpose uses with no link to a registered providing activity.
+
+    Such a use is missing from the providing activity's pages.
+    """
 
     code = "unlinked-provider"
     label = "提供する業務が不明"
@@ -54,7 +60,10 @@ register(UnlinkedProviders, OUT_OF_PURPOSE)
 
 @register
 class PlannedFiles(Rule):
-    """A proposal announced a file that must be published. A draft of one counts, as it is a task of its own."""
+    """A consistency rule that finds proposals whose planned personal file must be published but is not registered.
+
+    A draft file counts as registered, because it has a task of its own.
+    """
 
     code = "planned-file"
     label = "ファイルが未登録"
@@ -95,7 +104,10 @@ class PlannedFiles(Rule):
             yield Inconsistency(self, row, words, [], since, [start])
 
     def _sheets(self, proposals: Sequence[Proposal], day: date) -> Iterator[RecordVersion]:
-        """Each knows whether its activity has a file that was begun after the proposal."""
+        """Yield the proposals' live records that have an activity, each annotated with `has_file`.
+
+        `has_file` is whether the activity has a personal file that was created after the proposal.
+        """
         links = FileActivity.objects.filter(activity=OuterRef("activity"), is_linked=True)
         links = links.exclude(version__status=ActivityStatus.WITHDRAWN)
         begun = links.annotate(begun_at=first_of(PersonalFile.history.filter(id=OuterRef("version__file"))))

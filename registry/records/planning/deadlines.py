@@ -1,4 +1,4 @@
-"""提出期限: by when a plan must reach the office, from the stored lead times and meetings. Nothing is assumed."""
+"""Computes a plan's submission deadline (提出期限) from the stored lead times and meetings, with no defaults."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ _ASK = "会議の事務局に確認してください。"
 
 
 class PlannedMeeting(NamedTuple):
-    """A meeting that takes proposals. `is_consulted`: it may be asked (諮問), not only told."""
+    """A scheduled meeting that takes proposals. `is_consulted`: it handles consultations (諮問), not only reports."""
 
     name: str
     held_on: date
@@ -29,14 +29,17 @@ class PlannedMeeting(NamedTuple):
         return f"{self.name}（{format_date(self.held_on)}）"
 
 
-# (first day, first day too late) → the meetings between, in their order
+# Takes a start date and an exclusive end date, and returns the meetings between them in order.
 Schedule = Callable[[date, date], list[PlannedMeeting]]
-SCHEDULES: list[Schedule] = []  # filled by the app above that knows the meetings
+SCHEDULES: list[Schedule] = []  # filled by the councils app, which this app may not import
 
 
 @dataclass(frozen=True)
 class Deadline:
-    """The day, or None where the stored data do not tell it; and the sentences that say why."""
+    """A submission deadline with the sentences that explain it.
+
+    `day` is None if the stored data do not determine it.
+    """
 
     day: date | None
     reasons: list[str]
@@ -44,7 +47,10 @@ class Deadline:
 
 
 class Deadlines:
-    """The deadlines as they stand on one day. Lead times and meetings are read once, for any number of plans."""
+    """A calculator of submission deadlines as of `today`.
+
+    It loads lead times and meetings once for any number of plans.
+    """
 
     def __init__(self, today: date) -> None:
         self.today = today
@@ -64,7 +70,11 @@ class Deadlines:
         return self._consulted[kind.code]
 
     def of(self, kinds: Sequence[RecordKind], start: PartialDate) -> Deadline:
-        """The earlier of the lead time's day and, where a meeting may be asked, the day on which its papers are due."""
+        """Return the submission deadline for records of these kinds that begin on `start`.
+
+        It is the date that the lead time gives or, if a consultation (諮問) is possible, the meeting's paper deadline,
+        whichever is earlier.
+        """
         today = self.today
         first = start.start
         if first is None:
@@ -75,7 +85,7 @@ class Deadlines:
         is_consulted = any(map(self._is_consulted, kinds))
         meetings = [meeting for meeting in self._meetings if meeting.held_on < first]
         meetings = [meeting for meeting in meetings if meeting.is_consulted == is_consulted]
-        # A meeting whose papers were due already is of no use, unless there is no other.
+        # Ignore meetings whose paper deadline has passed, unless there are no others.
         meetings = [meeting for meeting in meetings if (meeting.papers_due_on or today) >= today] or meetings
         codes = {"", *(kind.code for kind in kinds)}
         rule = next((rule for rule in self._lead_times if rule.kind in codes), None)
@@ -107,7 +117,7 @@ def _by_consultation(meetings: Sequence[PlannedMeeting]) -> tuple[date | None, s
 
 
 def _by_report(meetings: Sequence[PlannedMeeting]) -> tuple[None, str]:
-    """A record is in force without its report, so the meeting sets no deadline."""
+    """Return no deadline and a note on reporting to the council, since a record takes effect without that report."""
     return None, f"審議会に報告する場合も、報告を待たずに開始できます。{_last(meetings)}" if meetings else ""
 
 

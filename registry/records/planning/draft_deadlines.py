@@ -1,4 +1,4 @@
-"""The 提出期限 of a draft, from the first day that its sheets name."""
+"""Computes a draft proposal's submission deadline (提出期限) from the earliest start date on its records."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -12,7 +12,7 @@ from registry.records.states import Status
 
 
 def deadline_of(records: Sequence[RecordVersion], deadlines: Deadlines) -> Deadline | None:
-    """Return None while no sheet names a first day."""
+    """Return the submission deadline for the records' earliest start date, or None if none has a start date."""
     starts = [getattr(record, start_field(record)) for record in records if not record.is_end]
     first = min((start for start in starts if start.start), key=lambda start: start.start, default=None)
     if first is None:
@@ -21,7 +21,10 @@ def deadline_of(records: Sequence[RecordVersion], deadlines: Deadlines) -> Deadl
 
 
 def days_ahead(drafts: Sequence[Proposal], today: date) -> dict[int, date]:
-    """Return by draft the 提出期限 that is known and has not passed. The drafts were read `with_kinds`."""
+    """Return a dict from draft pk to its submission deadline (提出期限), where that is known and has not passed.
+
+    The drafts must have been loaded through `with_kinds`.
+    """
     sheets: dict[int, list[RecordVersion]] = defaultdict(list)
     for code, kind in KINDS.items():
         holders = [draft for draft in drafts if vars(draft)["kinds"][code]]

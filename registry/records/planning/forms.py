@@ -1,4 +1,4 @@
-"""The forms of 必要な手続を調べる: the questions, and the confirmation that creates the proposal."""
+"""Forms of the procedure finder (必要な手続を調べる): its questions, and the confirmation that creates the proposal."""
 
 from datetime import date
 from typing import Any
@@ -28,32 +28,37 @@ SAME_ACTIVITY = "同じ業務の中での利用は目的外利用に該当しま
 
 
 def intentions() -> list[tuple[str, str]]:
-    """Those of the kinds whose module is on."""
+    """Return the choices for "what do you plan to do?": one for each record kind whose feature is switched on."""
     return [(code, str(words)) for code, words in INTENTIONS.items() if features.is_on(code)]
 
 
 class ActivityField(forms.ModelChoiceField):
-    """A registered business, with its number and department."""
+    """A choice of activity (業務), labelled with its number and department."""
 
     def label_from_instance(self, obj: Any) -> str:
-        """「軽自動車税に関する業務（0701-02　収納課）」."""
+        """Return a label with the activity's name, number and department:
+        「軽自動車税に関する業務（0701-02　収納課）」.
+        """
         number = obj.activity.number if obj.valid_from else "登録前"
         return f"{obj.name}（{'　'.join(filter(None, (number, obj.department.name)))}）"
 
 
 class OwnActivityField(ActivityField):
-    """One of the department's businesses; cleans to None for one that is not registered yet."""
+    """A choice among the department's own activities, plus a "new activity" option that cleans to None."""
 
     NEW = "new"
 
     def offer(self, rows: QuerySet) -> None:
-        """Without a registered business the only choice is chosen."""
+        """Set the choices to `rows` plus "new activity".
+
+        If `rows` is empty, omit the blank choice so that one is selected.
+        """
         self.queryset = rows
         choices = [*((row.pk, self.label_from_instance(row)) for row in rows), (self.NEW, "新しい業務（未登録）")]
         self.widget.choices = [("", "選択してください"), *choices] if len(choices) > 1 else choices
 
     def clean(self, value: Any) -> Any:
-        """The business, or None."""
+        """Return the chosen ActivityVersion, or None for "new activity"."""
         return None if value == self.NEW else super().clean(value)
 
 
@@ -69,7 +74,7 @@ def _yes_or_no(label: str, help_text: str = "") -> forms.TypedChoiceField:
 
 
 def _yes_no_or_unknown(label: Any, help_text: str) -> forms.TypedChoiceField:
-    """Cleans to None for 不明, and when it is left out."""
+    """Return a yes/no/unknown radio field that cleans to True, False, or None for unknown (不明) or no answer."""
     return forms.TypedChoiceField(
         label=label,
         choices=[("yes", "はい"), ("no", "いいえ"), ("unknown", "不明")],
@@ -82,7 +87,7 @@ def _yes_no_or_unknown(label: Any, help_text: str) -> forms.TypedChoiceField:
 
 
 class QuestionsForm(ProjectForm):
-    """What a department plans to do."""
+    """The procedure finder's questionnaire about what a department plans to do."""
 
     kind = forms.MultipleChoiceField(
         label="1　予定していることは何ですか",
@@ -162,7 +167,7 @@ class QuestionsForm(ProjectForm):
             del self.fields["department"]
 
     def clean(self) -> dict[str, Any]:
-        """What a later step would refuse is refused here."""
+        """Validate the answers together, rejecting early what a later step of the proposal would reject."""
         given = self.cleaned_data
         if "activity" in given and given["activity"] is None:
             if given.get("activity_name") == "":
@@ -198,7 +203,7 @@ class QuestionsForm(ProjectForm):
             )
 
     def plan(self) -> Plan:
-        """The valid answers."""
+        """Return the validated answers as a Plan."""
         given = self.cleaned_data
         implied = {OUTSOURCING.code: given["uses_cloud"], LINKAGE.code: given["connects"]}
         activity, codes = given["activity"], {*given["kind"], *(code for code, is_so in implied.items() if is_so)}
@@ -220,7 +225,7 @@ class QuestionsForm(ProjectForm):
         )
 
     def reason_for(self, kind: RecordKind) -> str:
-        """Which of the valid answers calls for a sheet of `kind`."""
+        """Return the text that explains which answer makes a record of `kind` necessary."""
         if kind.code in self.cleaned_data["kind"]:
             return f"{INTENTIONS[kind.code]}ため"
         if kind is LINKAGE:
@@ -232,6 +237,6 @@ class QuestionsForm(ProjectForm):
 
 
 class StartProposalForm(ProjectForm):
-    """The proposal that the answers call for."""
+    """The confirmation form that asks for the title of the proposal to create from the questionnaire."""
 
     title = forms.CharField(label="件名", max_length=200)

@@ -1,4 +1,7 @@
-"""What the other registers hold for a proposal's 関連する手続. Only links and equal names count, never similar ones."""
+"""Finds the entries in other registers that belong to a proposal's related procedures (関連する手続).
+
+Only links and equal names match, never similar names.
+"""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -15,7 +18,7 @@ from registry.records.models import Proposal
 
 
 class ProcedureEntry(NamedTuple):
-    """A row of another register, and how far it is."""
+    """A link to an entry in another register, with its name and status label."""
 
     name: str
     state: str
@@ -23,7 +26,7 @@ class ProcedureEntry(NamedTuple):
 
 
 def activity_entries(versions: Sequence[ActivityVersion]) -> list[ProcedureEntry]:
-    """With the number that the 記録票 needs."""
+    """Return a ProcedureEntry for each activity version, named with the activity number that a record needs."""
     return [
         ProcedureEntry(
             f"{one.activity.number or ''} {one.name}".strip(),
@@ -35,12 +38,15 @@ def activity_entries(versions: Sequence[ActivityVersion]) -> list[ProcedureEntry
 
 
 def file_entries(activity: Activity, proposal: Proposal, user: User) -> list[ProcedureEntry]:
-    """The business's files that were begun after the proposal: an older one is not the new file that it plans."""
+    """Return entries for the activity's personal files that were created after the proposal and that `user` may view.
+
+    An older file cannot be the new file that the proposal plans.
+    """
     linked = PersonalFileVersion.objects.serving(activity.pk).filter(file__abolished_on=None, is_migrated=False)
     rows = rules.permitted(linked.exclude(status=ActivityStatus.WITHDRAWN), user, "view_personalfileversion")
     created = proposal.history.aggregate(at=Min("history_date"))["at"]
     older = PersonalFile.history.filter(id__in=rows.values("file"), history_date__lt=created).values("id")
-    # Of each file its last registered version, else the one under way.
+    # For each file, use its last registered version, or else the one in progress.
     versions = sorted(rows.exclude(file__in=older), key=lambda row: (row.status == ActivityStatus.REGISTERED, row.pk))
     return [
         ProcedureEntry(one.name, one.get_status_display(), reverse("view_personalfile", args=[one.file_id]))
@@ -49,7 +55,10 @@ def file_entries(activity: Activity, proposal: Proposal, user: User) -> list[Pro
 
 
 def work_entries(activity: Activity, user: User) -> list[ProcedureEntry]:
-    """The 事務 that name the business; read through the relation, as their application lies above this one."""
+    """Return entries for the activity's current assessed works (事務) that `user` may view.
+
+    They are read through the reverse relation, because this app may not import theirs.
+    """
     rows = rules.permitted(activity.assessed_works.filter(is_removed=False, ended_on=None), user, "view_assessedwork")
     return [
         ProcedureEntry(one.name, "事務の登録済、評価の状況は事務のページで確認", one.get_absolute_url()) for one in rows

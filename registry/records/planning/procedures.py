@@ -1,4 +1,4 @@
-"""必要な手続: what a planned activity needs beside its 記録票, by the rules of the registers concerned."""
+"""Determines which procedures (必要な手続) a plan needs besides its records, by the rules of each register."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -28,14 +28,14 @@ from registry.records.states import Status
 
 
 class Persons(NamedTuple):
-    """対象人数 as a band, both ends included; None where there is no bound."""
+    """A range for the number of persons concerned (対象人数), both ends included. None means no bound."""
 
     lowest: int | None
     highest: int | None
 
     @property
     def label(self) -> str:
-        """「1,000人以上10,000人未満」."""
+        """The range as Japanese text, such as 「1,000人以上10,000人未満」, or 「未定」 if it has no bounds."""
         since = f"{self.lowest:,}人以上" if self.lowest else ""
         return since + (f"{self.highest + 1:,}人未満" if self.highest else "") or "未定"
 
@@ -51,13 +51,16 @@ PERSONS = _bands() | {"unknown": UNKNOWN}
 
 
 def band_for(headcount: int) -> Persons:
-    """The band in which a number of persons lies."""
+    """Return the range of persons that contains `headcount`."""
     return [one for one in _bands().values() if (one.lowest or 0) <= headcount][-1]
 
 
 @dataclass(frozen=True)
 class Plan:
-    """A department's answers. `activity` is None for a business that is not registered; it has only its name."""
+    """A department's answers to the procedure finder's questions.
+
+    `activity` is None for an unregistered activity, which has only `activity_name`.
+    """
 
     department: Department
     kinds: list[RecordKind]
@@ -66,7 +69,7 @@ class Plan:
     partner_name: str = ""
     providing_activity: ActivityVersion | None = None
     makes_file: bool = False
-    uses_numbers: bool | None = None  # None, here and below: not known, or not answered
+    uses_numbers: bool | None = None  # None, here and below, means unknown or unanswered
     persons: Persons = UNKNOWN
     uses_cloud: bool | None = None
     connects: bool | None = None
@@ -75,13 +78,16 @@ class Plan:
 
     @property
     def title(self) -> str:
-        """A suggestion for the 件名."""
+        """The suggested title (件名) of the proposal."""
         return f"{self.activity_name[:150]}に係る{'・'.join(kind.short for kind in self.kinds)}"
 
 
 @dataclass(frozen=True)
 class Procedure:
-    """Another register's procedure, and why. `is_needed` is None where the answers do not tell."""
+    """A procedure in another register, with whether it is needed and why.
+
+    `is_needed` is None if the answers do not decide it.
+    """
 
     code: str
     name: str
@@ -89,10 +95,10 @@ class Procedure:
     reason: str
     link: str = ""
     url: str = ""
-    entries: Sequence[ProcedureEntry] = ()  # what that register holds for it by now
+    entries: Sequence[ProcedureEntry] = ()  # what that register already contains for this procedure
 
 
-# By code: the procedure's name, and the label and the route of the page where it starts.
+# Procedure code -> its name, and the link label and URL name of the page where it starts.
 STARTS = {
     "activity": ("業務登録", "業務登録を作成", "create_activity"),
     "file": ("個人情報ファイルの登録", "個人情報ファイルを登録", "create_personal_file"),
@@ -101,7 +107,7 @@ STARTS = {
 
 
 def procedure(code: str, is_needed: bool | None, reason: str = "") -> Procedure:
-    """With the link to its first page, unless it is not needed."""
+    """Build the Procedure for `code`, with a link to its first page unless `is_needed` is False."""
     name, link, route = STARTS[code]
     if is_needed is False:
         return Procedure(code, name, is_needed, reason)
@@ -111,7 +117,10 @@ def procedure(code: str, is_needed: bool | None, reason: str = "") -> Procedure:
 def _prefilled(
     one: Procedure, department_id: int, name: str, activity: Activity | None, plan: Plan | None = None
 ) -> Procedure:
-    """Its link with what the first page can be told: the department, and the business once that is registered."""
+    """Return the procedure with query parameters that prefill its first page, such as the department and activity.
+
+    A procedure that is not needed is returned unchanged.
+    """
     if one.is_needed is False:
         return one
     registered = (activity.number or name) if activity else ""
@@ -131,7 +140,7 @@ def _prefilled(
 
 
 def open_sheets(plan: Plan) -> list[tuple[str, str]]:
-    """The 記録票 that may be needed too, because a question was left open; each with what to find out."""
+    """Return (label, advice) for each record kind that may also be needed because a question was left unanswered."""
     questions = [
         (
             OUTSOURCING,
@@ -145,27 +154,40 @@ def open_sheets(plan: Plan) -> list[tuple[str, str]]:
 
 
 def further_procedures(plan: Plan, day: date) -> list[Procedure]:
-    """業務登録, 個人情報ファイル and 特定個人情報保護評価, each with its verdict."""
+    """Return whether, and why, the plan needs each of the three procedures besides its records.
+
+    These are activity registration (業務登録), a personal file (個人情報ファイル) and an assessment
+    (特定個人情報保護評価).
+    """
     activity = plan.activity.activity if plan.activity else None
     found = [_registration(plan), _file(plan, day), _assessment(plan)]
     return [_prefilled(one, plan.department.pk, plan.activity_name, activity, plan) for one in found]
 
 
 def related_procedures(proposal: Proposal, records: Sequence[RecordVersion], day: date) -> list[Procedure]:
-    """The verdicts on a new file and on 個人番号, from what the sheets say now, however the proposal was begun."""
+    """Return whether the proposal's planned file must be registered and its My Number (個人番号) use assessed.
+
+    Each Procedure is included only if it is relevant, and is judged from the records' current values, however the
+    proposal was created.
+    """
     sheets, planned = [one for one in records if not one.is_end], proposal.further_procedures
     uses_numbers = any(one.has_number_data or (not one.number_data and "assessment" in planned) for one in sheets)
     if not sheets or not (uses_numbers or "file" in planned):
         return []
     bands = [persons_of(sheet) for sheet in sheets]
-    persons = max(bands, key=lambda band: 1 if band.lowest is None else band.lowest)  # unknown beats the lowest band
+    # An unknown count outranks the lowest range.
+    persons = max(bands, key=lambda band: 1 if band.lowest is None else band.lowest)
     plan = Plan(proposal.department, [], None, "", makes_file=True, uses_numbers=True, persons=persons)
     found = ([_file(plan, day)] if "file" in planned else []) + ([_assessment(plan)] if uses_numbers else [])
     return [one for one in found if features.is_on(STARTS[one.code][2])]
 
 
 def reviewed_procedures(proposal: Proposal, records: Sequence[RecordVersion], user: User) -> list[Procedure]:
-    """Return `related_procedures` with what their registers hold, after the 業務登録 that was started here."""
+    """Return `related_procedures` with the entries that their registers already contain.
+
+    The activity registration (業務登録) started from this proposal comes first, while records still await their link to
+    it.
+    """
     related = related_procedures(proposal, records, timezone.localdate())
     waiting = unlinked(proposal, records, user) if proposal.new_activity_id else []
     if not (related or waiting):
@@ -176,7 +198,7 @@ def reviewed_procedures(proposal: Proposal, records: Sequence[RecordVersion], us
 
 
 def persons_of(record: RecordVersion) -> Persons:
-    """The band of its 件数・人数. Households and cases are no number of persons."""
+    """Return the range of persons for the record's volume (件数・人数), or UNKNOWN if it counts households or cases."""
     count = band_of(record.volume if hasattr(record, "volume") else questions()["persons"].words(record))
     if count is None or count.unit not in ("人", ""):
         return UNKNOWN
@@ -189,7 +211,10 @@ def persons_of(record: RecordVersion) -> Persons:
 def noted_for(
     proposal: Proposal, records: Sequence[RecordVersion], waiting: Sequence[Unlinked], user: User
 ) -> list[Procedure]:
-    """What a proposal's page reminds its department of: a business to register, and what the answers called for."""
+    """Return the procedures of which the proposal's page reminds the department.
+
+    These are the registration of an unregistered activity, and the related procedures that are or may be needed.
+    """
     if proposal.status in (Status.WITHDRAWN, Status.REJECTED, Status.MIGRATED):
         return []
     unregistered = [one for one in records if one.activity_name and not (one.activity_id or one.is_change)]
@@ -201,7 +226,11 @@ def noted_for(
 
 
 def _noted(code: str, record: RecordVersion, namesakes: Sequence[ActivityVersion], user: User) -> Procedure:
-    """`namesakes`: the businesses that an unlinked sheet may mean; of two, neither is taken."""
+    """Build the reminder for the procedure `code`, with a prefilled link and the entries that already exist.
+
+    `namesakes` are the activities that an unlinked record may refer to. One is used as the activity only if it is the
+    only one.
+    """
     proposal = record.proposal
     activity = namesakes[0].activity if len(namesakes) == 1 else record.activity
     if code == "activity":

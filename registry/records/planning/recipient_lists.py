@@ -1,4 +1,4 @@
-"""経常的提供先: which provisions have one, and the free text in which a file names them."""
+"""Helpers for regular recipients (経常的提供先): which provisions recur, and whether a file's free text names one."""
 
 import re
 from datetime import timedelta
@@ -18,12 +18,16 @@ def _length(record: RecordVersion) -> timedelta | None:
 
 
 def may_be_repeated(record: RecordVersion) -> bool:
-    """Whether its period does not tell: it has an end, and is too long for one occasion."""
+    """Return whether the provision's period has an end and exceeds 31 days, so that it may or may not recur."""
     return (length := _length(record)) is not None and length > _ONE_OCCASION
 
 
 def is_made_once(record: RecordVersion) -> bool:
-    """By the department's answer, else by a period of a month at most. One without an end never is."""
+    """Return whether the provision happens only once.
+
+    The department's answer decides; without one, a period of at most 31 days counts as once. A provision with no end
+    date never does.
+    """
     if (length := _length(record)) is None:
         return False
     answer = questions()["repetition"].answer(record)
@@ -31,7 +35,7 @@ def is_made_once(record: RecordVersion) -> bool:
 
 
 def is_listed(name: str, text: str) -> bool:
-    """Whether the free `text` has the whole `name`, in any spelling: 東京都 is not in 東京都水道局."""
+    """Return whether the free `text` contains the whole `name`, in any spelling: 東京都 is not in 東京都水道局."""
     wanted, words = (list(map(partner_key, _CONNECTIVES.sub(" ", one).split())) for one in (name, text))
     pattern = " ?".join(map(re.escape, "".join(wanted)))
     return bool(pattern and re.search(rf"(?<![^\W\d]){pattern}(?![^\W\d])", " ".join(words)))

@@ -1,4 +1,4 @@
-"""The step 業務登録 of a proposal whose business was not registered when its sheets were written."""
+"""The activity registration (業務登録) step shown on a proposal whose records name an unregistered activity."""
 
 from collections.abc import Iterator, Sequence
 
@@ -21,7 +21,10 @@ TITLE = "業務登録"
 def registration_steps(
     proposal: Proposal, records: Sequence[RecordVersion], groups: Sequence[Unlinked], user: User, may: set[str]
 ) -> list[Step]:
-    """One for each business that waits, or for each of its namesakes; `may` is from `open_actions`."""
+    """Return the proposal page's activity registration steps: one per unlinked activity, or per linkable candidate.
+
+    Once the proposal's new activity is linked, return one completed step. `may` is the result of `open_actions`.
+    """
     if groups:
         return [step for group in groups for step in _steps(proposal, group, user, may)]
     linked = [one for one in records if one.activity_id and one.activity_id == proposal.new_activity_id]
@@ -60,7 +63,7 @@ def _under_way(version: ActivityVersion, user: User, is_own: bool) -> Step:
         note, action, label = "下書きです。", "submit_activity", "業務登録を提出"
     else:
         note, action, label = "下書きで、未入力の項目があります。", "edit_activity", "業務登録を入力"
-    # The office may write a department's draft, but it is not its turn.
+    # The office may edit a department's draft, but gets no button because the next move is the department's.
     has_turn = (is_own or action == "register_activity") and rules.may_on(user, action, version)
     url = reverse("resume_activity" if action == "edit_activity" else action, args=[version.pk])
     button = Button(label, url) if has_turn else None

@@ -1,4 +1,4 @@
-"""The sheets of a proposal that wait for a 業務登録, and the registrations that may be theirs."""
+"""Finds a proposal's records that await an activity registration (業務登録), and the registrations that may match."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -28,36 +28,42 @@ HANDED_ON = [status for status in (Status.AWAITING_HEAD, *FINAL) if status not i
 
 @dataclass(frozen=True)
 class Unlinked:
-    """The sheets that name one business, and lack its link or its number."""
+    """A group of a proposal's records that name the same activity but lack its link or its number."""
 
     sheets: Sequence[RecordVersion]
-    candidates: Sequence[ActivityVersion]  # registered or under way
+    candidates: Sequence[ActivityVersion]  # matching activities, registered or in progress
 
     @property
     def name(self) -> str:
-        """As the first sheet spells it."""
+        """The activity's name as the group's first record spells it."""
         return self.sheets[0].activity_name
 
     @property
     def linkable(self) -> list[ActivityVersion]:
-        """The registered candidates; a number that was typed is never replaced by another."""
+        """The registered candidate activities that the records can be linked to.
+
+        If an activity number was entered, only the activity with that number qualifies.
+        """
         typed = read_number(self.sheets[0].activity_number)
         registered = [one for one in self.candidates if one.status == ActivityStatus.REGISTERED]
         return [one for one in registered if not typed or typed == one.activity.number]
 
     @property
     def has_taken_effect(self) -> bool:
-        """Whether linking takes a 正誤."""
+        """Whether any record of the group has an effective date, so that linking it requires a correction (正誤)."""
         return any(sheet.valid_from for sheet in self.sheets)
 
 
 def start_url(proposal: Proposal, name: str) -> str:
-    """The page that drafts the 業務登録 of `name` for this proposal."""
+    """Return the URL of the page that drafts the activity registration (業務登録) of `name` for this proposal."""
     return f"{reverse('start_registration', args=[proposal.pk])}?{urlencode({'name': name})}"
 
 
 def unlinked(proposal: Proposal, records: Sequence[RecordVersion], actor: Actor) -> list[Unlinked]:
-    """By business, in the order of the sheets; one query, and none where every sheet is linked."""
+    """Return the records that lack their activity link or number, grouped by activity with its candidate matches.
+
+    Groups follow the order of the records. It takes one query, or none if every record is linked.
+    """
     groups: dict[tuple[int | None, str, str], list[RecordVersion]] = defaultdict(list)
     for record in filter(_waits, records):
         groups[record.activity_id, read_number(record.activity_number), name_key(record.activity_name)].append(record)
@@ -69,7 +75,7 @@ def unlinked(proposal: Proposal, records: Sequence[RecordVersion], actor: Actor)
     rows = rules.permitted(latest.exclude(status=ActivityStatus.WITHDRAWN), actor, "view_activityversion")
     versions = list(rows.select_related("activity").order_by("pk"))
     found = [Unlinked(sheets, _candidates(sheets[0], versions, proposal)) for sheets in groups.values()]
-    # The registration that was started here may have been given another name.
+    # The registration started from this proposal may have been given another name.
     taken = {one.activity_id for group in found for one in group.candidates} | {one.activity_id for one in records}
     renamed = [one for one in versions if one.activity_id == proposal.new_activity_id and one.activity_id not in taken]
     return [
@@ -80,7 +86,10 @@ def unlinked(proposal: Proposal, records: Sequence[RecordVersion], actor: Actor)
 
 
 def _waits(record: RecordVersion) -> bool:
-    """A 変更 under way gets the link from the sheet that it replaces."""
+    """Return whether the record still needs its activity link or number.
+
+    A pending change (変更) does not: it gets the link from the version that it replaces.
+    """
     is_over = record.valid_to is not None and record.valid_to <= timezone.localdate()
     if record.status in _CLOSED or is_over or record.is_end or (record.is_change and record.valid_from is None):
         return False
@@ -102,19 +111,22 @@ def _candidates(sheet: RecordVersion, versions: list[ActivityVersion], proposal:
 
 
 def awaits_department(today: date) -> Q:
-    """Proposals that were handed on with a sheet whose business is neither linked nor being registered."""
+    """Return a filter for proposals past the draft stage with a record whose activity the department must register.
+
+    Such a record has no activity link, and no registration started from the proposal is in progress.
+    """
     under_way = ActivityVersion.objects.filter(status__in=UNDECIDED, activity=OuterRef("new_activity"))
     waits = Q(activity=None, ends_on=None) & (Q(replaces=None) | Q(valid_from__isnull=False))
     waits &= ~Q(status__in=_CLOSED) & ~Q(valid_to__lte=today)
-    # The few unlinked sheets are found once by their index; `Exists` would search them for every proposal.
+    # This uses the index once to find the few unlinked records. `Exists` would search them for every proposal.
     sheets = (Q(pk__in=kind.model.objects.filter(waits).values("proposal")) for kind in KINDS.values())
     return Q(reduce(or_, sheets), ~Exists(under_way), status__in=HANDED_ON)
 
 
 def awaits_office(today: date) -> Q:
-    """Proposals with a sheet that has taken effect, and lacks the link to a registered business or its number."""
+    """Return a filter for proposals with an effective record that lacks the link or number of a registered activity."""
     registered = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED, valid_to=None)
-    # Lists are read once. The subquery that is run for each sheet comes last, for the few that have a namesake.
+    # The `IN` lists are evaluated once. The per-record subquery comes last, so it runs only for the few name matches.
     namesake = registered.filter(name=OuterRef("activity_name"), department=OuterRef("proposal__department"))
     named = Q(proposal__new_activity__in=registered.values("activity"))
     named |= Q(activity_name__in=registered.values("name")) & Q(Exists(namesake))
@@ -124,7 +136,10 @@ def awaits_office(today: date) -> Q:
 
 
 def unnumbered_activities(today: date) -> QuerySet:
-    """Those whose missing number leaves a gap on such a sheet. None in a municipality that gives no numbers."""
+    """Return the registered activities without a number whose effective records therefore show a blank number.
+
+    The result is empty in a municipality that does not number its activities.
+    """
     gaps = (Q(activity__in=sheets.filter(activity_number="").values("activity")) for sheets in _effective_sheets(today))
     gives_numbers = Exists(Activity.objects.filter(number__isnull=False))
     registered = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED, valid_to=None)
@@ -132,6 +147,6 @@ def unnumbered_activities(today: date) -> QuerySet:
 
 
 def _effective_sheets(today: date) -> list[QuerySet]:
-    """Of each kind: in force, now or from a later day."""
+    """Return one QuerySet per record kind of the versions that are in force today or from a later day."""
     is_effective = Q(valid_from__isnull=False) & ~Q(valid_to__lte=today) & ~Q(status__in=_CLOSED)
     return [kind.model.objects.filter(is_effective) for kind in KINDS.values()]

@@ -1,4 +1,4 @@
-"""What a proposal's sheets propose for the 業務登録 that is started from it."""
+"""Initial values for an activity registration (業務登録), taken from the records of the proposal that starts it."""
 
 from collections.abc import Sequence
 
@@ -13,7 +13,10 @@ _ITEM_FIELDS = ("items", "provided_items", "received_items")
 
 
 def values_from_sheets(proposal: Proposal, name: str) -> dict[str, object]:
-    """Return the values of the unlinked sheets of that activity; without a name, of the first such activity."""
+    """Return initial values for registering the activity `name`, taken from the proposal's unlinked records.
+
+    If `name` is blank, use the activity of the first unlinked record.
+    """
     unlinked = [sheet for sheet in proposal.records() if sheet.activity_id is None]
     sheets = [
         sheet for sheet in unlinked if name_key(sheet.activity_name) == name_key(name or unlinked[0].activity_name)
@@ -27,14 +30,14 @@ def values_from_sheets(proposal: Proposal, name: str) -> dict[str, object]:
         "items": "\n".join(text for text in dict.fromkeys(items) if text not in ("", "なし")),
         "persons": _persons(sheets),
     }
-    # A sheet covers a part of the activity's data, so its 含まない says nothing about the whole.
+    # A record covers only part of the activity's data, so its "not included" (含まない) says nothing about the whole.
     if any(sheet.sensitive_data == SensitiveData.YES for sheet in sheets):
         values["has_sensitive"] = True
     return values
 
 
 def _persons(sheets: Sequence[RecordVersion]) -> str:
-    """Return the number of persons on which the sheets agree. Households and cases are none."""
+    """Return the number of persons that the records state, or "" if they differ or count households or cases."""
     volumes = {getattr(sheet, "volume", "") for sheet in sheets} - {""}
     if len(volumes) != 1:
         return ""

@@ -1,4 +1,4 @@
-"""The tasks of a 記録票 whose 業務 is not yet registered or numbered."""
+"""Home page tasks for records (記録票) whose activity (業務) is not yet registered or numbered."""
 
 from django.db.models import QuerySet
 
@@ -36,7 +36,10 @@ class UnregisteredProposals(Proposals):
 
 @register
 class SheetsToLink(Proposals):
-    """A sheet that has taken effect gets its 業務登録番号 only by the office's 正誤."""
+    """The office's task list of proposals whose effective records lack their activity link or number (業務登録番号).
+
+    Once a record has taken effect, only a correction (正誤) by the office can link it.
+    """
 
     code = "sheets_to_link"
     title = "業務登録番号のない記録票"

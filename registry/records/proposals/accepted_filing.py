@@ -1,4 +1,4 @@
-"""The 起案文 of an accepted proposal says what was approved, whatever was moved or renamed since."""
+"""Builds a proposal's filing text (起案文) as it was at acceptance, ignoring later moves and renames."""
 
 from dataclasses import replace
 from datetime import date, datetime
@@ -18,7 +18,7 @@ _BEFORE_ACCEPTANCE = [Status.DRAFT, *UNDER_REVIEW]
 
 
 def accepted_at(proposal: Proposal) -> datetime | None:
-    """Return when its last acceptance was fully written, or None without one."""
+    """Return when the proposal's last acceptance finished being written, or None if it is not accepted."""
     if proposal.status in (*_BEFORE_ACCEPTANCE, Status.MIGRATED):
         return None
     trail = Proposal.history.filter(id=proposal.pk).order_by("history_id")
@@ -28,8 +28,8 @@ def accepted_at(proposal: Proposal) -> datetime | None:
         return None
     moments: list[datetime] = [acceptance.history_date]
     for kind in KINDS.values():
-        # The same step writes the sheets a moment later. The acceptance of a change writes them again, under the
-        # same action, so only the first entry of each counts.
+        # The same step writes the records a moment later. Accepting a later change writes them again under the same
+        # action, so only each record's first entry counts.
         entries = kind.model.history.filter(proposal=proposal.pk, action=acceptance.action)
         entries = entries.exclude(status__in=_BEFORE_ACCEPTANCE).exclude(replaces__proposal=proposal.pk)
         if last_open:
@@ -39,12 +39,16 @@ def accepted_at(proposal: Proposal) -> datetime | None:
 
 
 def filing_of(proposal: Proposal, today: date) -> Filing:
-    """Return its 起案文. The 文書番号 and the 保存年限 are the present ones, because they may be entered later."""
+    """Return the proposal's filing text (起案文), as of its acceptance if it has been accepted.
+
+    The document number (文書番号) and retention period (保存年限) are the current ones, because they may be entered
+    later.
+    """
     moment = accepted_at(proposal)
     if moment is None:
         return filing(proposal, proposal.records(), day=today)
     retention = proposal.retention
-    # What was accepted before the upgrade to 1.1.0 was approved without a change's reason and former partner.
+    # Filing texts approved before the upgrade to 1.1.0 did not include a change's reason or the former partner.
     upgrade = MigrationRecorder.Migration.objects.filter(app="records", name="0025_partner_starts")
     tells_changes = not upgrade.filter(applied__gt=moment).exists()
     with tables_at(moment, [*apps.get_app_config("records").get_models(), Department, User], subject=proposal):

@@ -1,7 +1,7 @@
-"""事後届出: a record that began before its proposal was submitted. Computed from the dates, never stored.
+"""Detects late filings (事後届出): records that began before their proposal was submitted.
 
-A migrated record and an end are never late. A change counts from its own first day. Of a start without a day
-(「令和8年12月」) it must be certain: the whole month lies before the submission.
+This is computed from the dates and never stored. Migrated records and end records are never late. A change counts from
+its own first day. A start without a day (「令和8年12月」) is late only if the whole month precedes the submission.
 """
 
 from collections.abc import Iterable
@@ -27,14 +27,17 @@ _UNFILED = [Status.DRAFT, Status.AWAITING_HEAD]
 
 @dataclass(frozen=True)
 class LateFiling:
-    """The late sheets of one proposal. One that is not submitted yet is judged as if it were today."""
+    """The records of one proposal that began before its submission.
+
+    An unsubmitted proposal counts as submitted today.
+    """
 
     proposal: Proposal
     records: list[RecordVersion]
 
     @property
     def words(self) -> str:
-        """What the mark means."""
+        """The sentence that explains why the proposal is marked as a late filing."""
         are_changes = all(record.is_change for record in self.records)
         start, deed = ("変更する日", "変更") if are_changes else ("開始日", "開始")
         if self.proposal.form_date is None:
@@ -43,39 +46,39 @@ class LateFiling:
 
     @property
     def lines(self) -> list[str]:
-        """Each sheet with its start."""
+        """One line of text per late record, with its name and start date."""
         return [f"{sheet_name(record)}：{written(start_of(record))}" for record in self.records]
 
     @property
     def reason(self) -> str:
-        """As the department gave it."""
+        """The department's reason for filing late, or 「未記入」 if it gave none."""
         return self.proposal.late_reason or "未記入"
 
 
 def late_filing(proposal: Proposal, records: Iterable[RecordVersion]) -> LateFiling | None:
-    """None when none of `records` is late; no query."""
+    """Return a LateFiling of the `records` that began before submission, or None if none did. Makes no query."""
     late = [record for record in records if is_late(record, filed_on(proposal))]
     return LateFiling(proposal, late) if late else None
 
 
 def filed_on(proposal: Proposal) -> date:
-    """提出日: the day of the first submission, or today before it."""
+    """Return the date of the proposal's first submission (提出日), or today if it has not been submitted."""
     return proposal.form_date or timezone.localdate()
 
 
 def is_late(record: Any, filed: date) -> bool:
-    """Whether `record` began before the day `filed`."""
+    """Return whether the record began before the filing date `filed`. Ends and migrated records are never late."""
     start = start_of(record)
     if record.is_end or record.status not in (*_FILED, *_UNFILED) or start.start is None:
         return False
-    # The draft of a change begins as a copy, with the old start; it cannot be submitted so.
+    # A draft change starts as a copy with the old start date, and cannot be submitted until that is changed.
     if record.status in _UNFILED and record.is_change and start.start <= (record.replaces.valid_from or date.min):
         return False
     return (start.end or start.start) < filed
 
 
 def start_of(record: Any) -> PartialDate:
-    """The date on the sheet from which `RecordKind.period` counts."""
+    """Return the record's start date as written, from which `RecordKind.period` counts."""
     kind = kind_of(record)
     if kind is LINKAGE:
         start = record.changed_on if record.is_change else record.linked_on
@@ -87,9 +90,9 @@ def start_of(record: Any) -> PartialDate:
 
 
 def was_filed_late() -> RawSQL:
-    """`is_late` of any sheet of a submitted proposal, for a query of proposals that is no subquery.
+    """Return an SQL condition for whether a submitted proposal has a record that `is_late`. Not usable in a subquery.
 
-    Written out, because Django takes longer to build the four subqueries than a list takes to show its rows.
+    It is raw SQL because Django takes longer to build the four subqueries than a list takes to show its rows.
     """
     return RawSQL(_any_late_sheet(), [], output_field=BooleanField())  # noqa: S611  our own names and codes
 
@@ -115,7 +118,10 @@ def _start(kind: RecordKind) -> str:
 
 
 def _latest(column: str) -> str:
-    """The last day that a PartialDateField (`START/END/…`) can mean; its start without an end; NULL for a blank."""
+    """Return SQL for the last day that a PartialDateField column (`START/END/…`) can mean.
+
+    The SQL gives the start if there is no end, and NULL for a blank value.
+    """
     return (
         f"CASE WHEN SUBSTR(s.{column}, 1, 1) IN ('', '/') THEN NULL"
         f" WHEN SUBSTR(s.{column}, 12, 1) = '/' THEN SUBSTR(s.{column}, 1, 10) ELSE SUBSTR(s.{column}, 12, 10) END"

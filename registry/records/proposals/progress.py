@@ -1,4 +1,4 @@
-"""The steps of a proposal (手順), from the permission table and the predicates of its services."""
+"""Builds the list of steps (手順) on a proposal's page from the permission table and the services' preconditions."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
@@ -51,12 +51,12 @@ _ROUTES = {
     "reject_proposal": Route.CONSULTATION,
     "report_proposal": Route.REPORT,
 }
-_MOST_SHEETS = 4  # with a step each; more share one
-_RETURN_NOTICE = timedelta(days=30)  # before an outsourcing ends, its last step gets a button
+_MOST_SHEETS = 4  # up to this many records get a step each; more share one step
+_RETURN_NOTICE = timedelta(days=30)  # how long before an outsourcing ends its last step gets a button
 
 
 def open_actions(user: User, proposal: Proposal, records: Sequence[RecordVersion]) -> set[str]:
-    """What `user` may do with `proposal` and the services would not refuse for its state."""
+    """Return the actions on the proposal that `user` is permitted to take and that its current state allows."""
     actions = rules.allowed(user, _ACTIONS, proposal)
     if "submit_proposal" in actions and not is_own_work(proposal, user):
         actions.remove("submit_proposal")
@@ -76,7 +76,10 @@ def open_actions(user: User, proposal: Proposal, records: Sequence[RecordVersion
 
 
 def hand_on_url(user: User, proposal: Proposal, records: Sequence[RecordVersion]) -> str:
-    """回答の確認, for those who may edit the draft; else its page."""
+    """Return the URL of the page where `user` reviews and submits the draft (回答の確認).
+
+    For a user who may not edit the draft, return the proposal's own page.
+    """
     actions = open_actions(user, proposal, records)
     if "request_approval" in actions:
         return reverse("request_approval", args=[proposal.pk])
@@ -84,7 +87,7 @@ def hand_on_url(user: User, proposal: Proposal, records: Sequence[RecordVersion]
 
 
 class ProposalProgress:
-    """The steps of one proposal as one user sees them; `actions` and `registrations` are that user's too."""
+    """Builds the steps shown on a proposal's page for one user, to whom `actions` and `registrations` also apply."""
 
     def __init__(
         self,
@@ -107,7 +110,10 @@ class ProposalProgress:
         self.may_edit = "edit_proposal" in actions
 
     def steps(self) -> list[Step]:
-        """None for a withdrawn proposal; one of a 移行 or a 一括反映 has only those of its contract."""
+        """Return the proposal's steps in order, or [] if it is withdrawn.
+
+        A proposal from a migration (移行) or an entry update (一括反映) has only its contract steps.
+        """
         if self.status == Status.WITHDRAWN:
             return []
         is_bulk_update = self.status == Status.NOTIFIED and self.submission.get("action") == BULK_UPDATE
@@ -202,7 +208,10 @@ class ProposalProgress:
         return Step("承認依頼", note="所管課の担当が依頼します。", links=checks)
 
     def _submission(self) -> list[Step]:
-        """The steps that were taken: a head who files their own proposal asks nobody, and nobody approves."""
+        """Return the completed submission steps.
+
+        A head who filed their own proposal has no request or approval step.
+        """
         day = self.proposal.form_date
         step = self.submission
         if step.get("action") == BULK_UPDATE:
@@ -224,7 +233,7 @@ class ProposalProgress:
         return Step(
             "課長の承認",
             note=localize("課長が承認すると、情報公開課に提出されます。"),
-            links=self._links(approve_proposal="差戻し"),  # the review has both buttons
+            links=self._links(approve_proposal="差戻し"),  # the review page has both buttons
             button=self._button("approve_proposal", "承認"),
         )
 
@@ -280,7 +289,7 @@ class ProposalProgress:
 
     def _deferral(self) -> Iterator[Step]:
         day = self.proposal.deferred_on
-        # One that was submitted since has been revised.
+        # A proposal that was resubmitted after the deferral has already been revised.
         if day and self.status == Status.ACCEPTED and day >= (self.proposal.form_date or day):
             yield Step(
                 "継続審議への対応（任意）",

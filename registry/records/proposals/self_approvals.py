@@ -1,6 +1,7 @@
-"""自己承認: an approval by the person who asked for it, such as a clerk who stands in for the head.
+"""Reads from the audit trail who submitted a proposal, and whether its approval was a self-approval (自己承認).
 
-Read from the audit trail. A head who submits their own proposal has asked nobody.
+A self-approval is given by the person who requested it, such as a clerk who stands in for the head. A head who submits
+their own proposal has requested no approval.
 """
 
 from functools import cache
@@ -15,14 +16,14 @@ from registry.records.states import Status
 
 HANDING_ON = ("request_approval", "submit_proposal")
 OWN_FILINGS = ("submit_proposal", "submit_renewal")
-# These make a proposal that is filed from the start: nobody drafts it, and nobody approves it by itself.
+# These actions create a proposal that is already filed, with no draft stage and no approval of its own.
 BULK_UPDATE = "update_entries"
 ABOLITION = "end_activity_records"
 
 
-@cache  # putting it together takes longer than the database's answer
+@cache  # building the subquery takes longer than running it
 def self_approver() -> Subquery:
-    """For a query of proposals: the name of who approved their own last request; NULL without one."""
+    """Return a Proposal subquery for the name of the user who approved their own last request, NULL if nobody did."""
     asked_again = _requests(OuterRef("id")).filter(history_id__gt=OuterRef("history_id"))
     asked = _requests(OuterRef("id")).filter(history_id__lt=OuterRef("history_id"))
     own = Proposal.history.filter(action="approve_proposal", history_user_id=asked.values("history_user_id")[:1])
@@ -31,7 +32,7 @@ def self_approver() -> Subquery:
 
 @cache
 def submission() -> Subquery:
-    """For a query of proposals: `action`, `name` and `reason` of the step that last sent each to the office."""
+    """Return a Proposal subquery for the step that last sent it to the office, as JSON: `action`, `name`, `reason`."""
     is_sent = Q(action__in=[*OWN_FILINGS, "approve_proposal", "approve_renewal"])
     is_made = Q(action__in=[BULK_UPDATE, ABOLITION], history_type="+", written_by=None)
     steps = Proposal.history.filter(is_sent | is_made, id=OuterRef("pk"))
@@ -40,21 +41,27 @@ def submission() -> Subquery:
 
 
 def submission_of(proposal: Proposal) -> dict[str, str]:
-    """Return that step, empty without one. It costs a query unless `proposal` is annotated with `submission`."""
+    """Return the `action`, `name` and `reason` of the step that last sent the proposal to the office, or {}.
+
+    It costs a query unless `proposal` is annotated with `submission`.
+    """
     if hasattr(proposal, "submission"):
         return proposal.submission or {}
     return Proposal.objects.filter(pk=proposal.pk).values_list(submission(), flat=True).get() or {}
 
 
 def writer_of(proposal: Proposal) -> str:
-    """Return what stands for its 起案者."""
+    """Return the name of the proposal's author (起案者), or a placeholder text if it has none."""
     if proposal.written_by:
         return proposal.written_by.name
     return "（なし）" if submission_of(proposal).get("action") in (BULK_UPDATE, ABOLITION) else "（紙から登録）"
 
 
 def self_approver_of(proposal: Proposal) -> str:
-    """That name, while the approval holds; one query unless `proposal` is annotated with `self_approver`."""
+    """Return the name of the user who approved their own request for the proposal, or "" if no such approval applies.
+
+    It costs a query unless `proposal` is annotated with `self_approver`.
+    """
     if proposal.status in (Status.DRAFT, Status.AWAITING_HEAD):
         return ""
     if hasattr(proposal, "self_approver"):
@@ -63,7 +70,9 @@ def self_approver_of(proposal: Proposal) -> str:
 
 
 def was_requested_by(proposal: Proposal, actor: Actor) -> bool:
-    """Whether an approval by `actor` would be their own."""
+    """Return whether `actor` made the proposal's last approval request or submission, and so would be
+    self-approving.
+    """
     return bool(_requests(proposal.pk).values_list("history_user_id", flat=True).first() == actor.pk)
 
 

@@ -1,4 +1,4 @@
-"""The number of a proposal's sheets by kind, for lists."""
+"""Counts a proposal's records by kind, for list pages."""
 
 from django.db.models import IntegerField, QuerySet
 from django.db.models.expressions import RawSQL
@@ -9,15 +9,18 @@ from registry.records.states import Status
 
 
 def with_sheet_counts(proposals: QuerySet[Proposal]) -> QuerySet[Proposal]:
-    """Annotates `linkage_count` and so on, without the sheets taken out of the draft.
+    """Annotate the proposals with their number of records of each kind (`linkage_count` and so on).
 
-    Subqueries, so that only the sheets of the rows on the page are counted.
+    Records removed from the draft are not counted. Subqueries are used so that only the rows on the page are counted.
     """
     return proposals.annotate(**{f"{kind.identity}_count": _count(kind.model) for kind in KINDS.values()})
 
 
 def _count(model: type[RecordVersion]) -> RawSQL:
-    """Raw SQL, because building the four subqueries with the ORM makes the list a sixth slower."""
+    """Return an SQL expression that counts a proposal's records of `model`, except withdrawn ones and merged copies.
+
+    It is raw SQL because building the four subqueries with the ORM makes the list a sixth slower.
+    """
     sheets, proposals = model._meta.db_table, Proposal._meta.db_table
     count = f'SELECT COUNT(*) FROM "{sheets}" s WHERE s.proposal_id = "{proposals}".id AND s.status <> %s'  # noqa: S608
     merged = f'SELECT 1 FROM "{sheets}" r WHERE r.id = s.replaces_id AND r.proposal_id = s.proposal_id'  # noqa: S608

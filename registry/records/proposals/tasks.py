@@ -1,6 +1,6 @@
-"""The tasks of a proposal, from its draft to the council's decision.
+"""Home page tasks for proposals, from the draft to the council's decision.
 
-Proposals to be accepted count down to a meeting, so `councils.agenda.tasks` declares them.
+The task of accepting a proposal counts down to a meeting, so `councils.agenda.tasks` declares it.
 """
 
 from collections.abc import Iterator
@@ -42,12 +42,14 @@ class _Arrival(TypedDict):
 
 
 def proposals_in(status: Status) -> StrOrPromise:
-    """The URL of their list."""
+    """Return the lazy URL of the proposal list filtered by `status`."""
     return reverse_lazy("proposal_list", query={"status": status})
 
 
 class Proposals(TaskSource):
-    """A subclass lists the proposals on which its action can be taken, with their 提出日."""
+    """Base task source that lists the proposals on which a subclass's action can be taken, by submission
+    date (提出日).
+    """
 
     counted_in: str | None = "proposal_list"
     detail = "{row.owner.full_name}"
@@ -55,7 +57,7 @@ class Proposals(TaskSource):
     due = "form_date"
     counts_down = False
     queryset: QuerySet = Proposal.objects.all()
-    kept_with = "records"  # so that a proposal's step does not renew the council's other tasks
+    kept_with = "records"  # so that a step on a proposal does not invalidate the council's other cached tasks
 
 
 @register
@@ -183,7 +185,8 @@ class ProposalDrafts(Proposals, Drafts):
     code = "drafts"
     title = "作成中の案件"
     order = 71
-    # A week, so that a filing that was just broken off stands in the home's first screen, and before its 提出期限.
+    # Allow a week, so that an interrupted draft shows on the home page's first screen, ahead of its deadline
+    # (提出期限).
     verb = "案件を作成して提出する"
     button = "再開"
     assumed_days = 7
@@ -192,14 +195,18 @@ class ProposalDrafts(Proposals, Drafts):
     form = "resume_proposal"
 
     def rows(self) -> QuerySet:
-        return super().rows().exclude(pk__in=holding_lines().values("proposal"))  # the 年度更新 is their task
+        # These drafts are covered by the renewal (年度更新) task.
+        return super().rows().exclude(pk__in=holding_lines().values("proposal"))
 
     def read(self, rows: QuerySet) -> QuerySet:
         drafts: QuerySet = super().read(cast(ProposalQuerySet, rows).with_kinds())
         return drafts
 
     def tasks(self, items: list[WithAnnotations[Proposal, _Arrival]]) -> list[Task]:
-        """Once its week is over, a draft goes by its 提出期限, and is not late before that day."""
+        """Build the drafts' tasks.
+
+        After its first week, a draft's target is its submission deadline (提出期限), if known.
+        """
         days = days_ahead([row for row in items if self._has_had_its_week(row)], self.day)
         tasks = []
         for row in items:
@@ -216,7 +223,10 @@ class ProposalDrafts(Proposals, Drafts):
 
 @register
 class OwnDrafts(ProposalDrafts):
-    """A head's own: the clerks' drafts do not wait for the head, unless no clerk is left to hand them in."""
+    """A task source for a department head's own draft proposals.
+
+    It includes the clerks' drafts only if the department has no clerk left to submit them.
+    """
 
     code = "own_drafts"
     order = 72

@@ -1,4 +1,4 @@
-"""Texts about records in the municipality's words, without what holds for the model ward alone."""
+"""Adapts built-in texts about records to this municipality, dropping what applies only to the model ward."""
 
 import re
 
@@ -12,12 +12,15 @@ _EXAMPLE = re.compile(r"(?<=例：)\d{4}-\d\d")
 
 
 def is_model_ward() -> bool:
-    """Whether the ordinance and the minutes that texts cite are this municipality's own."""
+    """Return whether this municipality is the model ward, whose ordinance and minutes the built-in texts cite."""
     return municipality.last_read().name in {"", MODEL_WARD}
 
 
 def reworded(text: str) -> str:
-    """A text of the source for this municipality, with an example in its format of 業務登録番号."""
+    """Return a built-in text adapted to this municipality's terms and its format of activity numbers (業務登録番号).
+
+    Article numbers of the model ward's former ordinance are removed for other municipalities.
+    """
     if municipality.last_read().number_format != municipality.NUMBER_FORMAT:
         text = _EXAMPLE.sub(with_example("1309-14"), text)
     return municipality.localize(text if is_model_ward() else _ARTICLES.sub("", text))

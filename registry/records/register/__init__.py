@@ -2,7 +2,8 @@
 
 Start at `services/validity.py`.
 
-A record gets its dates from its sheet when the office accepts its proposal or, for a 諮問, when the council approves
-it. Migrated records need no acceptance, nor do contracts that a 年度更新 renews unchanged. The marks 正誤 and 自己承認
-are computed from the audit trail, and 事後届出 from the dates.
+A record gets its validity dates from its sheet when the office accepts its proposal or, for a consultation (諮問), when
+the council approves it. Migrated records need no acceptance, nor do contracts that a renewal (年度更新) extends
+unchanged. The flags for correction (正誤) and self-approval (自己承認) are computed from the audit trail, and the flag
+for late filing (事後届出) from the dates.
 """

@@ -1,4 +1,7 @@
-"""The relations in which records take part (`registry.consistency.relations`)."""
+"""Consistency rules that compare records with activities, files and other records.
+
+See `registry.activities.consistency.relations`.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -47,7 +50,7 @@ from registry.records.states import Route
 
 
 class RecordRelation(Relation, RecordRule):
-    """Of the records of one kind."""
+    """A consistency rule that checks one relation (`shape`) for the records of one kind."""
 
     def __init__(self, kind: RecordKind, name: str, shape: Shape) -> None:
         RecordRule.__init__(self, kind)
@@ -55,14 +58,18 @@ class RecordRelation(Relation, RecordRule):
         self.identity, self.audited_in = kind.identity, AUDITED_IN[kind.code]
 
     def read(self, rows: QuerySet) -> QuerySet:
-        """A record whose end is accepted needs no change. Not in `rows`, or each step of a proposal would renew it."""
+        """Prepare the rows for checking, leaving out records whose end is accepted unless the shape covers every
+        version.
+
+        The filter is not in `rows`, because every step of a proposal would then invalidate the cached result.
+        """
         return super().read(rows if self.shape.of_every_version else rows.filter(self.not_ended(date.max)))
 
     def period(self, pending: Version, day: date) -> tuple[date | None, date | None]:
         return self.kind.period(pending)
 
     def settle(self, misfit: Inconsistency, breach: Breach) -> None:
-        if breach.is_early:  # its acceptance is undone there
+        if breach.is_early:  # the acceptance can be undone on the proposal's page
             proposal = misfit.row.proposal
             misfit.remedies = [
                 *moving(misfit.row),
@@ -75,7 +82,10 @@ class RecordRelation(Relation, RecordRule):
 
 
 class UnconfirmedCategories(RecordRelation):
-    """Migrated and older records are left to the lists' column and the yearly 安全管理措置, which count them."""
+    """A consistency rule that finds recent records whose sensitive or My Number data answer is unconfirmed.
+
+    Migrated and older records are skipped, because the list column and the yearly safeguards (安全管理措置) count them.
+    """
 
     def may_apply(self, row: Version, day: date) -> bool:
         return super().may_apply(row, day) and row.valid_from > day - RECENT
@@ -84,7 +94,9 @@ class UnconfirmedCategories(RecordRelation):
         return super().subjects(day).filter(valid_from__gt=day - RECENT).exclude(route=Route.MIGRATION)
 
     def foreseen(self, reading: RegisterSnapshot) -> list[Breach]:
-        """The same pages list what is 未確認 among the checks, each with a link to its question."""
+        """Return no advance warnings, because the review pages already list unconfirmed (未確認) answers among the
+        checks.
+        """
         return []
 
     def settle(self, misfit: Inconsistency, breach: Breach) -> None:
@@ -92,7 +104,10 @@ class UnconfirmedCategories(RecordRelation):
 
 
 class UndecidedPartner(RecordRelation):
-    """Naming the partner needs no 案件, where the sheet allows it."""
+    """A consistency rule that finds records whose partner is still undecided (未定).
+
+    Where the record allows it, the first remedy is to name the partner directly, without a proposal.
+    """
 
     def settle(self, misfit: Inconsistency, breach: Breach) -> None:
         super().settle(misfit, breach)
@@ -101,7 +116,7 @@ class UndecidedPartner(RecordRelation):
 
 
 class ActivityRelation(FiledRelation):
-    """Of an activity, on its page."""
+    """A consistency rule that checks one relation for activities and reports on the activity's page."""
 
     noun, model, case_field, identity = "業務登録", ActivityVersion, "activity", "activity"
     related = ["department__parent"]
@@ -114,7 +129,10 @@ class ActivityRelation(FiledRelation):
 
 
 class AmongRecipients(Among):
-    """What the source drops is a recipient whose last regular provision has ended while the file was held."""
+    """A consistency check that finds files still listing a regular recipient whose provisions have all ended.
+
+    Only recurring provisions that ended while the file was held count.
+    """
 
     label = "提供の終了"
 
@@ -151,7 +169,11 @@ def _records(kind: RecordKind, here: str = "activity", there: str = "activity") 
 
 
 def _handled_sensitive(source: RelatedVersions) -> Answer:
-    """The activity keeps the data when a record ends. If it declared them then or later, its later なし is believed."""
+    """Return the sign that an activity has sensitive data because one of its records from `source` says so.
+
+    The activity keeps the data after the record ends. If it declared the data then or later, its later "no" (なし) is
+    trusted.
+    """
     declared = ActivityVersion.objects.filter(
         activity=OuterRef(source.there), has_sensitive=True, valid_to__gte=OuterRef("valid_to")
     )

@@ -1,4 +1,4 @@
-"""What the businesses and the partner of a record are called now. The sheet keeps the names that it was filed with."""
+"""Looks up the current names of a record's activities and partner. The record keeps the names it was filed with."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -22,12 +22,12 @@ _GIVEN_UP = (Status.WITHDRAWN, Status.REJECTED)
 
 
 def business_fields(kind: RecordKind) -> tuple[str, ...]:
-    """The foreign keys to businesses; each has its name on the sheet as `<field>_name`."""
+    """Return the names of the record kind's foreign keys to activities. Each has its printed name in `<field>_name`."""
     return ("activity", "providing_activity") if kind is OUT_OF_PURPOSE else ("activity",)
 
 
 def with_present_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> QuerySet[Any]:
-    """Records with what `renamed_business` and `renamed_partner` read, in the same query."""
+    """Annotate the records with the names on `day` that `renamed_business` and `renamed_partner` read."""
     begun = ActivityVersion.objects.filter(valid_from__lte=day).order_by("-valid_from")
     names: dict[str, Any] = {
         f"{field}_now": Subquery(begun.filter(activity=OuterRef(field)).values("name")[:1])
@@ -42,7 +42,7 @@ def with_present_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> Quer
         }
     same = [kind.identity] if kind is OUT_OF_PURPOSE else [kind.identity, "partner_turn"]
     turn = kind.model.objects.filter(valid_from__isnull=False, **{name: OuterRef(name) for name in same})
-    if kind is LINKAGE:  # its 結合年月日 stays that of the first partner
+    if kind is LINKAGE:  # A linkage's start date (結合年月日) stays that of its first partner.
         first_day = turn.order_by("valid_from").values("valid_from")[:1]
         names["partner_since"] = Case(When(partner_turn__gt=0, then=Subquery(first_day)))
     else:
@@ -52,25 +52,31 @@ def with_present_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> Quer
 
 
 def renamed_business(record: Any, field: str = "activity") -> str:
-    """The present name of a business; empty where the sheet has it."""
+    """Return the current name of the record's activity, or "" if the record already shows that name."""
     now = getattr(record, f"{field}_now", None) or ""
     return now if name_key(now) != name_key(getattr(record, f"{field}_name", "")) else ""
 
 
 def renamed_partner(record: Any) -> str:
-    """The present name of the partner; empty where the sheet has it."""
+    """Return the current name of the record's partner if the record shows a former one, otherwise ""."""
     return _newer_name(record.partner_name, record.partner_now, record.partner_former_names or [], record.named_on)
 
 
 def _newer_name(printed: str, latest: str, former_names: list[dict[str, str]], day: date) -> str:
-    """A sheet that the office has linked under a name of its own is not outdated."""
+    """Return the partner's name on `day` if `printed` is one of its former names, otherwise "".
+
+    A record that the office linked under a name of its own is therefore not outdated.
+    """
     now = name_on(latest, former_names, day)
     is_former = any(is_same_name(printed, row["name"]) for row in former_names)
     return now if is_former and not is_same_name(printed, now) else ""
 
 
 def name_changes(record: Any) -> list[str]:
-    """A sentence for each name on the sheet of an annotated `record` that is outdated."""
+    """Return a sentence for each outdated name or address on the record, and for each successor of its partner.
+
+    `record` must be annotated by `with_present_names`.
+    """
     found = [
         f"{words}「{getattr(record, f'{field}_name')}」の現在の名称は、「{now}」です。"
         for field, words in (("activity", "業務"), ("providing_activity", "提供する業務"))
@@ -78,7 +84,7 @@ def name_changes(record: Any) -> list[str]:
     ]
     if not getattr(record, "partner_name", ""):
         return found
-    # A sheet that was written before its partner was registered has only the name.
+    # A record written before its partner was registered has only the name, and no link.
     partner = record.partner or PartnerBook().find(record.partner_name)
     if partner is None:
         return found
@@ -97,12 +103,12 @@ def has_other_address(printed: str, address: str) -> bool:
 
 
 def succession_words(partner: Any) -> str:
-    """Who takes over from `partner`, and when."""
+    """Return a sentence that names the partner's successor and the date of the succession."""
     return f"相手方「{partner}」の承継先は、「{partner.successor}」です（{format_date(partner.succeeded_on)}から）。"
 
 
 def with_successors(partner: Partner | None, book: PartnerBook | None = None) -> Iterator[Partner]:
-    """`partner`, its successor, and so on; a query for each unless `book` has them."""
+    """Yield `partner`, its successor, that one's successor, and so on. Each costs a query unless `book` is given."""
     seen = set()
     while partner is not None and partner.pk not in seen:
         seen.add(partner.pk)
@@ -111,12 +117,16 @@ def with_successors(partner: Partner | None, book: PartnerBook | None = None) ->
 
 
 def names_of(partner: Partner) -> list[str]:
-    """Its present name and its former ones."""
+    """Return the partner's current name followed by its former names."""
     return [partner.name, *(row["name"] for row in partner.former_names)]
 
 
 def other_names(kind: RecordKind, records: Sequence[Any]) -> dict[int, dict[str, str]]:
-    """By record, the earlier and later names that its sheet does not have, a line each; two queries at most."""
+    """Return a dict from record pk to the other names, earlier or later, of its activities and its partner.
+
+    Each value maps ACTIVITY_NAMES and PARTNER_NAMES to the names that the record does not show, one per line. It takes
+    at most two queries.
+    """
     fields = business_fields(kind)
     keys = {getattr(record, f"{field}_id") for record in records for field in fields} - {None}
     registered: dict[int, list[str]] = defaultdict(list)
@@ -140,14 +150,14 @@ def _lines(names: Iterable[str], on_sheet: Collection[str]) -> str:
 
 
 def _book(keys: Collection[int | None]) -> PartnerBook:
-    """The partners of `keys`, and the few that have more than one name or take part in a succession."""
+    """Return a `PartnerBook` of the partners in `keys` and of all that were renamed or are part of a succession."""
     successors = Partner.objects.filter(successor__isnull=False).values("successor")
     changed = ~Q(former_names=[]) | Q(successor__isnull=False) | Q(pk__in=successors)
     return PartnerBook(among=changed | Q(pk__in=[key for key in keys if key]))
 
 
 def with_predecessors(partners: Iterable[Partner]) -> list[Partner]:
-    """`partners` and all that they have succeeded, at any remove; one query."""
+    """Return `partners` and all their direct and indirect predecessors, in one query."""
     found = {partner.pk: partner for partner in partners}
     succeeded = list(Partner.objects.filter(successor__isnull=False)) if found else []
     while more := {one.pk: one for one in succeeded if one.successor_id in found and one.pk not in found}:
@@ -156,7 +166,10 @@ def with_predecessors(partners: Iterable[Partner]) -> list[Partner]:
 
 
 def related_name_keys(record: Any) -> set[str]:
-    """The `partner_key` of every name whose records have ended up with the same partner as `record`; one query."""
+    """Return the `partner_key` of every name of every partner that has the same final successor as the record's.
+
+    It takes one query.
+    """
     book = _book([record.partner_id])
     line = list(with_successors(book.by_pk.get(record.partner_id) or book.find(record.partner_name), book))
     same = [one for one in book.by_pk.values() if line and line[-1] in with_successors(one, book)]
@@ -164,7 +177,9 @@ def related_name_keys(record: Any) -> set[str]:
 
 
 def naming_partners(kind: RecordKind, partners: Collection[Partner]) -> QuerySet[Any]:
-    """The records of a kind with one of `partners`: by the link, or without one by any of its names."""
+    """Return the records of `kind` that are linked to one of `partners`, or are unlinked and have one of
+    their names.
+    """
     model: Any = kind.model
     keys = {partner_key(name) for partner in partners for name in names_of(partner)}
     unlinked = model.objects.filter(partner=None).order_by().values_list("partner_name", flat=True).distinct()
@@ -174,7 +189,10 @@ def naming_partners(kind: RecordKind, partners: Collection[Partner]) -> QuerySet
 
 
 def naming_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
-    """Of each kind, the sheets that name a successor of `partner` where they, or the version before, had named it."""
+    """Return one QuerySet per kind of the records that switched from `partner` to one of its successors.
+
+    The record itself, or the version that it replaces, named `partner` before.
+    """
     later, found = [one for one in with_successors(partner) if one != partner], []
     for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
         had = kind.model.history.filter(partner=partner).values("id")
@@ -185,7 +203,7 @@ def naming_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
 
 
 def bearing_present_name(partner: Partner) -> list[QuerySet[RecordVersion]]:
-    """Of each kind, the sheets that have the present name of `partner`, in any spelling."""
+    """Return one QuerySet per kind of the records that show the partner's current name, in any spelling."""
     found = []
     for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
         rows = naming_partners(kind, [partner]).filter(ends_on=None).exclude(status__in=_GIVEN_UP)
@@ -197,7 +215,7 @@ def bearing_present_name(partner: Partner) -> list[QuerySet[RecordVersion]]:
 
 
 def naming_businesses(kind: RecordKind, activities: Collection[int]) -> QuerySet[Any]:
-    """The records of a kind with one of `activities` on either side."""
+    """Return the records of `kind` whose own or providing activity is one of `activities`."""
     on_a_side = Q()
     for field in business_fields(kind):
         on_a_side |= Q((f"{field}__in", activities))

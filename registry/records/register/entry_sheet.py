@@ -1,4 +1,4 @@
-"""A 記録票 on its own page: the sheet, and below it what the sheet does not print."""
+"""Builds a record's (記録票) own page: the sheet, and below it the values that the sheet does not print."""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -17,13 +17,16 @@ from registry.records.sheets.data_categories import UNCONFIRMED
 from registry.records.sheets.kinds import kind_of
 from registry.records.sheets.kinds.base import is_empty
 
-_TERM = ("linked_until", "continuing_clause")  # which a linkage's earlier layouts leave out of its cell
+_TERM = ("linked_until", "continuing_clause")  # earlier layouts of a linkage do not print these in its cell
 
 
 def entry_sheet(
     record: RecordVersion, chapters: Sequence[Chapter], *, marks_change: bool, confirm_url: str
 ) -> EntrySheet:
-    """`confirm_url` is where the reader may settle a category that is 未確認."""
+    """Build the record's on-screen sheet, with the answers that it does not print listed below.
+
+    `confirm_url` is where the reader can answer a data category that is unconfirmed (未確認).
+    """
     entry = EntrySheet(record, chapters, tables=row_tables(record))
     entry.read(kind_of(record).sheet_code, version_before(record) if marks_change else None)
     if not record.is_end:
@@ -49,7 +52,10 @@ def _fields(record: RecordVersion, printed: dict[str, str], confirm_url: str) ->
 
 
 def _choices(record: RecordVersion, printed: Collection[str]) -> Iterator[SheetLine]:
-    """A choice that writes a sentence is read in that sentence's field. One that is 未確認 writes none."""
+    """Yield a line for each multiple-choice answer that appears nowhere else on the page.
+
+    A choice that writes a sentence is shown in that sentence's field. An unconfirmed (未確認) choice writes none.
+    """
     for question in all_questions(record):
         is_known = stored_answers.UNKNOWN.isdisjoint(question.answer(record))
         is_written = is_known and (question.cell in printed or question.target(record))

@@ -1,4 +1,4 @@
-"""The rule of 台帳の点検 for a record that ran out with the fiscal year while 「事業は継続しますか」 had no answer."""
+"""The consistency rule (台帳の点検) for records that expired at fiscal year end with no answer on continuing."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
@@ -19,7 +19,11 @@ _SINGLE_USE = timedelta(days=31)
 
 
 class LapsedRecords(RecordRule):
-    """The question leaves the home on April 1, when a new clerk arrives. Contracts have rules of their own."""
+    """A consistency rule that finds records that expired on March 31 with "will the work continue?" unanswered.
+
+    That question disappears from the home page on April 1, just when a new clerk arrives. Contracts have their own
+    rules.
+    """
 
     label = "年度末で満了"
 
@@ -54,6 +58,9 @@ class LapsedRecords(RecordRule):
             yield misfit
 
     def audit_registers(self, row: RecordVersion) -> Iterator[str]:
-        """An audit's precheck lists the uses that ran out by itself."""
+        """Yield the audit register under which the finding is listed, except for an out-of-purpose use.
+
+        An audit's precheck already lists expired uses on its own.
+        """
         if self.kind is not OUT_OF_PURPOSE:
             yield self.audited_in

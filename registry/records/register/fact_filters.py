@@ -1,4 +1,4 @@
-"""Which sheets are worth comparing with their facts, so that the page of any other needs no query for it."""
+"""A query filter for the records that may have outdated copied values, so that other records skip the comparison."""
 
 from django.db.models import Exists, OuterRef, Q, Subquery
 
@@ -10,12 +10,17 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE, RecordKind
 
 
 def may_differ(kind: RecordKind) -> Q:
-    """Those with a source that has said more than one thing. It must hold wherever `facts.outdated` finds something."""
+    """Return a filter for the records with a source (activity, department, partner or earlier version) that has
+    changed.
+
+    It must match every record in which `facts.outdated` finds something.
+    """
     found, history = Q(), kind.model.history
     for copy, original in (("pk", "replaces"), ("replaces", "replaces__replaces")):
         created = history.filter(id=OuterRef(OuterRef(copy)), history_type="+").values("history_id")[:1]
         before = history.filter(id=OuterRef(original), history_id__lt=Subquery(created)).order_by("-history_id")
-        found |= Q((f"{original}__lock__gt", Subquery(before.values("lock")[:1])))  # every edit of a text counts a save
+        # every edit of a text increments `lock`
+        found |= Q((f"{original}__lock__gt", Subquery(before.values("lock")[:1])))
     for activity, unit in zip(business_fields(kind), ("proposal__department", "providing_department"), strict=False):
         versions = ActivityVersion.history.filter(activity_id=OuterRef(activity), valid_from__isnull=False)
         found |= Q(Exists(versions.exclude(name=OuterRef(f"{activity}_name"), department_id=OuterRef(unit))))

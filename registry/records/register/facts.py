@@ -1,7 +1,8 @@
-"""The facts that a sheet was made from, compared with those that hold on its first day (`history.fact_snapshots`).
+"""Finds values that a record copied from other registers or versions and that are outdated on its first day.
 
-No snapshot is stored: the audit trail shows when each field was written, and what its source said until then. A field
-is outdated when it holds such a value and the source now gives another. Any other text is a person's, and stays.
+See `history.fact_snapshots`. No snapshot is stored: the audit trail shows when each field was written, and what its
+source contained until then. A field is outdated when it contains such a value and the source now gives another. Any
+other text was entered by a user, and is left alone.
 """
 
 import re
@@ -33,17 +34,19 @@ from registry.records.sheets.kinds import kind_of, sheet_name
 from registry.records.sheets.kinds.base import NAMES
 from registry.records.sheets.stale import in_words_of
 
-Values = dict[str, object]  # by field
+Values = dict[str, object]  # field name -> value
 NOW = datetime.max.replace(tzinfo=UTC)
-RECENT = timedelta(days=366)  # an undecided sheet that began earlier records the past, in the names of its time
+# An undecided record that began longer ago than this documents the past, with the names of its time.
+RECENT = timedelta(days=366)
 _UNDOS = ("undo_", "cancel_")
 _FROM_REGISTERS = NAMES - {"activity_number"} | {"partner_name", "partner_address"}
 
 
 def outdated(sheets: Sequence[RecordVersion], day: date, moment: datetime = NOW) -> list[Values]:
-    """For each sheet, saved or not and all of one kind, the new values of its outdated fields; five queries at most.
+    """Return, for each record, a dict from its outdated fields to their new values.
 
-    Only what had been entered at `moment` counts.
+    The records are all of one kind, and may be unsaved. Only data entered by `moment` counts. It takes at most five
+    queries.
     """
     firsts = [first_day(sheet, day) for sheet in sheets]
     if not any(firsts):
@@ -52,7 +55,8 @@ def outdated(sheets: Sequence[RecordVersion], day: date, moment: datetime = NOW)
     for sheet, first in zip(sheets, firsts, strict=True):
         values = sources.compare(sheet, first, moment) if first else {}
         if values and first and first <= day:
-            # One that has begun may bear today's names too, and what was entered after it took effect is no fault.
+            # A record that has begun may also use today's names, and data entered after it took effect does not outdate
+            # it.
             others = [sources.compare(sheet, day, moment)]
             if sheet.valid_from:
                 others.append(sources.compare(sheet, first, timezone.make_aware(datetime.combine(first, time.min))))
@@ -62,7 +66,7 @@ def outdated(sheets: Sequence[RecordVersion], day: date, moment: datetime = NOW)
 
 
 def changes(sheet: RecordVersion, values: Values) -> list[fact_snapshots.ChangedFact]:
-    """What `outdated` found, in words and in the order of the sheet."""
+    """Return the `values` that `outdated` found as ChangedFacts (label, old text, new text), in the sheet's order."""
     kind, shown = kind_of(sheet), in_words_of(sheet)
     names = [name for name in kind.editable if name in values]
     return [
@@ -72,7 +76,7 @@ def changes(sheet: RecordVersion, values: Values) -> list[fact_snapshots.Changed
 
 
 def take(sheet: RecordVersion, values: Values) -> None:
-    """Set what `outdated` found, and the links that follow from it, without saving."""
+    """Set the `values` that `outdated` found on the record, and update the links derived from them. Does not save."""
     for name, value in values.items():
         setattr(sheet, name, value)
     if values.keys() - _FROM_REGISTERS:
@@ -84,7 +88,7 @@ def take(sheet: RecordVersion, values: Values) -> None:
 
 
 def require_current(sheets: Sequence[RecordVersion]) -> None:
-    """Raise FactsChanged for a sheet that is still to be decided and differs."""
+    """Raise FactsChanged if any record that has no effective date yet contains outdated values."""
     for sheet in (one for one in sheets if one.valid_from is None):
         if found := changes(sheet, outdated([sheet], timezone.localdate())[0]):
             url = reverse("refresh_record", args=[kind_of(sheet), sheet.pk])
@@ -94,14 +98,17 @@ def require_current(sheets: Sequence[RecordVersion]) -> None:
 
 
 def retitled(title: object, old: object, new: object) -> str:
-    """A 件名 that was offered for the activity `old` (`Plan.title`), for its `new` name; any other as it is."""
+    """Return `title` with the activity name `old` replaced by `new`, if it is a suggested title (`Plan.title`).
+
+    Any other title is returned unchanged.
+    """
     name, joint, rest = str(title).rpartition("に係る")
     offered = re.fullmatch(rf"{re.escape(str(old))}(ほか\d+業務|)", name)
     return f"{str(new)[:150]}{offered[1]}{joint}{rest}" if joint and offered else str(title)
 
 
 def first_day(sheet: RecordVersion, day: date) -> date | None:
-    """That whose facts count; None for a sheet that is not compared."""
+    """Return the record's first day, whose facts it is compared with, or None if the record is not compared."""
     first: date | None = None if sheet.is_end else kind_of(sheet).period(sheet)[0]
     return sheet.valid_from or (first if first and first > day - RECENT else None)
 
@@ -122,7 +129,7 @@ def _exists(row: Row, day: date) -> bool:
 
 
 class _Sources:
-    """The history of some sheets, of the two versions before each, and of the registers that they name."""
+    """The loaded history of some records, of the two versions before each, and of the registers that they refer to."""
 
     def __init__(self, sheets: Sequence[RecordVersion]) -> None:
         self.kind = kind = kind_of(sheets[0])
@@ -150,7 +157,7 @@ class _Sources:
         self.by_name = {partner_key(row.name): pk for pk, rows in self.partners.rows.items() for row in rows}
 
     def compare(self, sheet: RecordVersion, day: date, moment: datetime) -> Values:
-        """The fields that are outdated on `day`, by what had been entered at `moment`."""
+        """Return the new values of the record's fields that are outdated on `day`, using data entered by `moment`."""
         texts = {name: self._inherited(sheet, name, moment) for name in self.copied}
         texts |= dict(self._of_activity(sheet, texts, "", sheet.proposal.department_id, day, moment))
         if provider := getattr(sheet, "providing_department_id", None):
@@ -160,7 +167,10 @@ class _Sources:
         return {name: value for name, value in texts.items() if value != getattr(sheet, name)}
 
     def _written(self, pk: int | None, name: str) -> Row:
-        """The history row in which a field got its value; an undo that gave an earlier one back does not count."""
+        """Return the history row in which the field got its value.
+
+        An undo that restored an earlier value is skipped.
+        """
         rows = self.sheets.rows.get(pk) or [Row(history_date=NOW, history_id=float("inf"))]
         writes = [rows[0]]
         for row in (new for old, new in pairwise(rows) if getattr(old, name) != getattr(new, name)):
@@ -171,7 +181,10 @@ class _Sources:
         return writes[-1]
 
     def _inherited(self, sheet: RecordVersion, name: str, moment: datetime) -> object:
-        """A copied text follows its original, also through a version that has not taken the correction."""
+        """Return the value that the field should have, following corrections of the version that it was copied from.
+
+        It also looks past an intermediate version that has not taken the correction.
+        """
         value, pk, source = getattr(sheet, name), sheet.pk, _original(sheet)
         while present := self.sheets.at(source, moment):
             written = self._written(pk, name).history_id
@@ -188,7 +201,10 @@ class _Sources:
     def _of_activity(
         self, sheet: RecordVersion, texts: Values, side: str, filed: int, day: date, moment: datetime
     ) -> Iterator[tuple[str, str]]:
-        """The activity's name, its department and that one's 責任者; `side` begins the names of their fields."""
+        """Yield (field, new value) for an outdated activity name, department name or responsible person (責任者).
+
+        `side` is the prefix of the field names: "" or "providing_".
+        """
         keys, field = self.versions[sheet.serializable_value(f"{side}activity")], f"{side}activity_name"
         versions = [row for row in self.activities.all_at(keys, moment) if row.valid_from]
         known = self.activities.known(keys, self._written(sheet.pk, field).history_date, moment)
@@ -196,7 +212,7 @@ class _Sources:
             former = {name_key(row.name) for row in known if row.valid_from} - {name_key(version.name)}
             if name_key(str(texts[field])) in former:
                 yield field, version.name
-                if "subject" in texts and _original(sheet) is None:  # a contract in force keeps its 件名
+                if "subject" in texts and _original(sheet) is None:  # a contract in force keeps its subject (件名)
                     yield "subject", retitled(texts["subject"], texts[field], version.name)
         if (unit := self._unit(filed, versions, day, moment)) is None:
             return
@@ -211,12 +227,12 @@ class _Sources:
         ]
         for field, column, present in fields[: 1 if side else 2]:
             text, written = name_key(str(texts[field])), self._written(sheet.pk, field).history_date
-            # A transfer that was entered after the text and undone again was never its source.
+            # A transfer that was entered after the text was written, and then undone, was never its source.
             sources = self.activities.known(keys, written, moment)
             held = {filed, *(row.department_id for row in sources if row.valid_from)}
             line = self._line(held, self.successions.known(self.successions.rows, written, moment))
             former = self._spellings(self.units.known(line, written, moment), column, written, moment)
-            # After a move, the old sheet's own wording of its department is outdated as well.
+            # After a move, the previous version's own spelling of its department is outdated too.
             if has_moved and name_key(getattr(before, f"{side}department_name")) != name_key(prefix + unit.name):
                 former.add(name_key(getattr(before, field)))
             right = {name_key(above + getattr(unit, column)) for above in ("", parent.name if parent else "")}
@@ -224,7 +240,10 @@ class _Sources:
                 yield field, present
 
     def _unit(self, filed: int, versions: list[Row], day: date, moment: datetime) -> Row | None:
-        """Who has the sheet on `day`. None after an abolition, or a split that no activity decides."""
+        """Return the history row of the department that has the record on `day`.
+
+        Return None if the department was abolished, or was split and no activity decides the successor.
+        """
         ties = self.successions.all_at(self.successions.rows, moment)
         if not self._line({filed}, ties).isdisjoint(one.department_id for one in versions):
             filed = next((one.department_id for one in versions if _exists(one, day)), filed)
@@ -233,12 +252,14 @@ class _Sources:
         return found[0] if len(found) == 1 else next((row for row in found if row.id == filed), None)
 
     def _line(self, units: set[int], ties: list[Row]) -> set[int]:
-        """With their predecessors and successors."""
+        """Return the department pks in `units` together with those of their predecessors and successors."""
         onward = [(tie.before_id, tie.after_id) for tie in ties]
         return reached(units, onward) | reached(units, [(after, before) for before, after in onward])
 
     def _spellings(self, units: list[Row], column: str, written: datetime, moment: datetime) -> set[str]:
-        """Their names or titles, with and without the 部."""
+        """Return the normalized names or head titles (`column`) of the departments, with and without their division
+        (部).
+        """
         return {
             name_key(above + getattr(row, column))
             for row in units
@@ -252,13 +273,13 @@ class _Sources:
         text, written = partner_key(str(texts["partner_name"])), self._written(sheet.pk, "partner_name").history_date
         is_kept = texts["partner_name"] == sheet.serializable_value("partner_name")
         named = (is_kept and sheet.serializable_value("partner")) or self.by_name.get(text)
-        # A successor that was taken from a merger goes with it, if that is undone.
+        # If a successor was taken over from a merger and the merger is undone, go back to the earlier partner.
         earlier = [row for pk in (_original(sheet), sheet.pk) for row in self.sheets.until(pk, written)]
         linked = [(row, row.partner_id or self.by_name.get(partner_key(row.partner_name))) for row in earlier]
         merged = (pk for _, pk in linked if (heir := self._heir(pk, day, written)) and heir.id == named)
         if (partner := self._heir(next(merged, named), day, moment)) is None:
             return
-        # A name that the register has never had is the sheet's own: a new one, or a spelling that the office linked.
+        # A name that the register never had is the record's own: a new name, or a spelling that the office linked.
         name = name_on(partner.name, partner.former_names, day)
         if text != partner_key(name) and (text in self.by_name or partner.id != named):
             yield "partner_name", name
@@ -273,7 +294,11 @@ class _Sources:
                 yield "partner_address", address_on(partner.address, partner.detail_changes, day)
 
     def _heir(self, pk: int | None, day: date, moment: datetime) -> Row | None:
-        """The partner, or the one that has succeeded it by `day`; a circle of successions cannot be entered."""
+        """Return the history row of the partner, or of its last successor as of `day`, or None if there is no such
+        partner.
+
+        The recursion ends because circular successions cannot be entered.
+        """
         row = self.partners.at(pk, moment)
         return (
             self._heir(row.successor_id, day, moment) if row and row.successor_id and row.succeeded_on <= day else row

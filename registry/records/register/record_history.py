@@ -34,14 +34,14 @@ _ON_THE_PROPOSALS_PAGE = [
 
 
 def story(user: User, record: RecordVersion) -> RecordHistory:
-    """Return the history of the versions that `user` may see."""
+    """Return the history of the record across all of its versions that `user` may see."""
     return RecordHistory(visible_versions(user, kind_of(record), record.pk, timezone.localdate()).values())
 
 
 def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[int, RecordVersion]:
-    """Return by key the versions that `user` may see of the record that has the version `pk`.
+    """Return a dict from pk to version for the record that has the version `pk`, limited to what `user` may see.
 
-    Each knows its present names, whether they `may_open_proposal`, and whether it `was_amended` and `is_paired`.
+    Each version is annotated with its current names, `may_open_proposal`, `was_amended` and `is_paired`.
     """
     identity = kind.model.objects.filter(pk=pk).values(kind.identity)
     proposal = rules.permitted(Proposal.objects.filter(pk=OuterRef("proposal")), user, "view_proposal")
@@ -53,7 +53,7 @@ def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[i
     amendments = kind.model.history.filter(id=OuterRef("pk"), action__in=["correct_record", *FILLED_BY.values()])
     rows = rows.annotate(was_amended=Exists(amendments), is_paired=is_paired(kind))
     rows = rows.defer(*(f"proposal__{name}" for name in _ON_THE_PROPOSALS_PAGE))
-    if "partner" in related:  # the pages only name it
+    if "partner" in related:  # the pages show only the partner's name
         rows = rows.defer(*(f"partner__{name}" for name in _ON_THE_PARTNERS_PAGE))
     rows = rules.permitted(with_present_names(rows, kind, day), user, kind.view_page)
     versions = {version.pk: version for version in rows.order_by()}
@@ -64,7 +64,7 @@ def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[i
 
 
 def identifying(record: RecordVersion) -> dict[str, str]:
-    """What tells it from the other records of its business, by label; asks no query."""
+    """Return the values that distinguish the record from others of its activity, keyed by label. Makes no query."""
     return {
         "種類": kind_of(record).label,
         "件名": getattr(record, "subject", ""),

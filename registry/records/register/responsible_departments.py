@@ -1,4 +1,7 @@
-"""Which 課 has a record on a day, as expressions. The name that its sheet prints is that of its filing."""
+"""Query expressions for the department (課) responsible for a record on a given day.
+
+The record itself prints the department's name at the time of filing.
+"""
 
 from datetime import date
 
@@ -12,13 +15,13 @@ from registry.records.models import OutOfPurposeUseVersion, RecordVersion
 
 
 def holder_on(day: date) -> Func:
-    """Return the key of the department that has the record."""
+    """Return an expression for the pk of the department responsible for the record on `day`."""
     owner = Coalesce(OuterRef("transferred_to"), OuterRef("proposal__department"))
     return _following("activity", owner, F("proposal__department"), day)
 
 
 def provider_on(day: date) -> Func:
-    """Return the key of the department that provides for a 目的外利用."""
+    """Return an expression for the pk of an out-of-purpose use's (目的外利用) providing department on `day`."""
     return _following("providing_activity", OuterRef("providing_department"), F("providing_department"), day)
 
 
@@ -31,7 +34,10 @@ def provider_name(day: date) -> Coalesce:
 
 
 def with_holders(rows: QuerySet, day: date) -> QuerySet:
-    """Add `holder_name`, and to a 目的外利用 `provider_name`."""
+    """Annotate the records with `holder_name`, the name of their responsible department on `day`.
+
+    Out-of-purpose uses (目的外利用) also get `provider_name`.
+    """
     annotated: QuerySet = rows.annotate(holder_name=holder_name(day))
     if rows.model is OutOfPurposeUseVersion:
         annotated = annotated.annotate(provider_name=provider_name(day))
@@ -39,7 +45,7 @@ def with_holders(rows: QuerySet, day: date) -> QuerySet:
 
 
 def transfer_mark(record: RecordVersion, day: date) -> str:
-    """Return the note above a printed sheet whose cells name a 課 from before a transfer."""
+    """Return the note printed above a record that names its departments after a transfer, or "" if none has changed."""
     sides = {"所管課": _new_holder(record, day), "提供する課": _new_provider(record, day)}
     moved = "、".join(f"{side}：{name}" for side, name in sides.items() if name)
     return f"移管後の{moved}（{format_date(day)}現在）" if moved else ""
@@ -66,7 +72,11 @@ def _new_provider(record: RecordVersion, day: date) -> str | None:
 
 
 def _following(link: str, owner: Coalesce | OuterRef, filer: F, day: date) -> Func:
-    """A record goes with its activity, unless its department never had that. A coming one counts from its first day."""
+    """Return an expression for the department that has the record's linked activity on `day`.
+
+    A record whose department never had the activity stays with the filing department. A future record counts from its
+    first day.
+    """
     versions = ActivityVersion.objects.filter(
         Q(valid_from__lte=day) | Q(valid_from__lte=OuterRef("valid_from")),
         activity=OuterRef(link),

@@ -1,4 +1,7 @@
-"""A change within a running period leaves that period as it is, and has its own day above the table."""
+"""Maintains `period_began`, by which a change within a running period keeps that period's start.
+
+The change's own date is printed above the sheet's table.
+"""
 
 from typing import cast
 
@@ -17,13 +20,16 @@ from registry.records.sheets.values import has_change_line
 
 
 def follow_period(change: RecordVersion) -> None:
-    """Set `period_began` from the version that it replaces, after its day, its company or that version has changed."""
+    """Set a dated change's `period_began` from the version that it replaces. Does not save.
+
+    Call it after the change's date, its company or that version has changed.
+    """
     if isinstance(change, WithPeriod) and change.change_kind == ChangeKind.DATED:
         change.period_began = _running_start(change, change.period_from or change.continues_from)
 
 
 def carry_period(record: RecordVersion, write: WriteContext) -> None:
-    """Give the later changes within its period the first day that `record` has now."""
+    """Copy the record's current first day into `period_began` of the later changes within its period, and save them."""
     if not isinstance(record, WithPeriod):
         return
     for change in kind_of(record).model.objects.filter(Q(replaces=record), ~Q(period_began__start="")):

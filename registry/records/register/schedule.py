@@ -1,4 +1,4 @@
-"""The changes and the end of a 記録票 that are settled for a day still to come."""
+"""Lists a record's (記録票) accepted changes and end that take effect on a future date."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -12,7 +12,7 @@ from registry.records.review.comparing import between
 
 
 def scheduled_for(record: RecordVersion, versions: Sequence[RecordVersion], today: date) -> list[Scheduled]:
-    """`versions`: those of its record that the reader may see."""
+    """Return the record's accepted future changes and end. `versions` are its versions that the user may see."""
     url_of = RecordVersion.get_absolute_url
     found = scheduled_changes(record, versions, today, differences=_differences, url_of=url_of)
     for end in versions if record.valid_from else ():

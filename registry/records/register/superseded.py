@@ -1,4 +1,4 @@
-"""Finds what has taken the place of a superseded sheet, and what a sheet is compared with."""
+"""Finds the version that replaced a superseded record version, and the version that a record is compared with."""
 
 from typing import cast
 
@@ -7,7 +7,7 @@ from registry.records.models import RecordVersion
 
 
 def current_version[Sheet: RecordVersion](record: Sheet) -> Sheet:
-    """Return the version that replaced a superseded one from its first day. Any other stands for itself."""
+    """Return the version that replaced `record` from its first day if it is superseded, otherwise `record` itself."""
     if not record.is_superseded:
         return record
     same_day = timeline_of(record).versions(record).filter(valid_from=record.valid_from, is_superseded=False)
@@ -15,7 +15,10 @@ def current_version[Sheet: RecordVersion](record: Sheet) -> Sheet:
 
 
 def filed_against(record: RecordVersion) -> RecordVersion | None:
-    """Return the version that it changed. A superseded one has since been placed behind the earlier change."""
+    """Return the version that the record was filed as a change to, or None for a first version.
+
+    A superseded record's `replaces` has since been repointed, so its original is read from the history.
+    """
     if not (record.is_superseded and record.is_change):
         return cast(RecordVersion | None, record.replaces)
     accepted = record.history.filter(valid_from__isnull=False).earliest("history_id")
@@ -24,7 +27,10 @@ def filed_against(record: RecordVersion) -> RecordVersion | None:
 
 
 def version_before(record: RecordVersion) -> RecordVersion | None:
-    """Return what stands before it in its list of versions, or for one that is not listed what it changed."""
+    """Return the previous version in the record's list of versions, or None if there is none.
+
+    For a pending or superseded version, which is not listed, return the version that it was filed against.
+    """
     if record.valid_from is None or record.is_superseded:
         return filed_against(record)
     before = cast(RecordVersion | None, record.replaces)

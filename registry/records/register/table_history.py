@@ -1,4 +1,4 @@
-"""What a table said at any moment, read once from its history."""
+"""Loads a table's history once, to look up what its rows contained at any moment."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -9,7 +9,7 @@ from django.db.models import QuerySet
 
 
 class Trail:
-    """The history rows of each key, oldest first, with the columns `names`; one query."""
+    """A table's history rows by primary key, oldest first, loaded in one query with the columns `names`."""
 
     def __init__(self, history: QuerySet, *names: str) -> None:
         self.rows: dict[int | None, list[Row]] = defaultdict(list)
@@ -17,19 +17,24 @@ class Trail:
             self.rows[values["id"]].append(Row(**values))
 
     def until(self, pk: int | None, moment: datetime) -> list[Row]:
-        """All that a row has said by `moment`."""
+        """Return all history rows of `pk` written up to `moment`."""
         return [row for row in self.rows.get(pk, ()) if row.history_date <= moment]
 
     def at(self, pk: int | None, moment: datetime) -> Row | None:
-        """None for a row that was not entered yet, or was struck out or cancelled."""
+        """Return the state of row `pk` at `moment`, or None if it was not yet entered, or was struck out
+        or cancelled.
+        """
         rows = self.until(pk, moment)
         is_gone = not rows or rows[-1].history_type == "-" or getattr(rows[-1], "is_cancelled", False)
         return None if is_gone else rows[-1]
 
     def all_at(self, keys: Iterable[int | None], moment: datetime) -> list[Row]:
-        """The same of several rows, without those that are None."""
+        """Return the state at `moment` of each row in `keys` that existed then."""
         return [row for pk in keys if (row := self.at(pk, moment))]
 
     def known(self, keys: Iterable[int | None], written: datetime, moment: datetime) -> list[Row]:
-        """What a text of the moment `written` can have been copied from, and what the rows say at `moment`."""
+        """Return every state that the rows had up to `written`, plus their state at `moment`.
+
+        These are the values from which a text written at `written` can have been copied, and the current ones.
+        """
         return [row for pk in keys for row in (*self.until(pk, written), *self.all_at([pk], moment))]

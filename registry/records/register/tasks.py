@@ -1,4 +1,4 @@
-"""The tasks of records whose period ends soon."""
+"""Home page tasks for records whose period ends soon."""
 
 from collections.abc import Collection, Hashable, Iterator
 from dataclasses import replace
@@ -20,11 +20,11 @@ from registry.records.register.services.endings import ending, reminder_days
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, RecordKind
 from registry.records.states import UNDECIDED
 
-AHEAD = 366  # days for which the calendar has the ends of periods
+AHEAD = 366  # how many days ahead the calendar shows the ends of periods
 
 
 class Endings(TaskSource):
-    """Records whose period ends soon. A department answers each of its own, and no list has them all."""
+    """A task source for records whose period ends soon. A department answers for each of its own; no page lists all."""
 
     kind: RecordKind
     probe_days: int
@@ -60,7 +60,7 @@ class Endings(TaskSource):
         return features.is_on(self.kind.code)
 
     def probe_options(self) -> dict[str, Hashable]:
-        # Not `_within`: the memo of the tasks must see that one read the setting.
+        # Do not use `_within` here: the task cache must see that method read the setting.
         return {"probe_days": self.shared("days of the probe", lambda: max(reminder_days(self.day)))}
 
     def probe(self) -> QuerySet:
@@ -74,7 +74,9 @@ class Endings(TaskSource):
         return super().own_rows().exclude(self._is_in_renewal())
 
     def _is_in_renewal(self) -> Q:
-        """A department answers for its yearly contracts and their links in one table, which is one task."""
+        """Return a filter for the yearly contracts, or their linkages, that the renewal table covers as
+        a single task.
+        """
         if not (self.counted_in and self.kind in (OUTSOURCING, LINKAGE) and features.is_on("renew_contracts")):
             return Q(pk__in=[])
         is_renewed = yearly_contracts.runs_out_for_renewal(self.day)
@@ -110,11 +112,14 @@ class Endings(TaskSource):
 
 
 class EndingsToAsk(Endings):
-    """継続の確認 goes to whoever may answer it, heads too, unless a 変更 is under way."""
+    """The task source behind continuation reminders (継続の確認) for records whose period ends soon.
+
+    They go to everyone who may answer, including heads, unless a change (変更) is in progress.
+    """
 
     actions = ("answer_ending",)
     roles = except_roles = ()
-    announces_arrival = False  # its first reminder is its arrival
+    announces_arrival = False  # the first reminder already announces the task
 
     def own_rows(self) -> QuerySet:
         rows = self.permitted(self.rows(), self.actions)
@@ -123,13 +128,13 @@ class EndingsToAsk(Endings):
 
     def task(self, row: RecordVersion) -> Task:
         task = super().task(row)
-        if getattr(row, "is_in_renewal", False):  # the step that the home offers for it
+        if getattr(row, "is_in_renewal", False):  # link to the same step as the home page does
             return replace(task, verb=ContractsToRenew.verb, step_url=table_url(row.owner))
         return task
 
 
 class WatchedEndings(Endings):
-    """The office sees those of all departments, and only watches them."""
+    """A task source that shows the office every department's soon-ending records, for information only."""
 
     code = "watched_ending"
     roles = [Role.OFFICE]

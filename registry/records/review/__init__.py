@@ -1,4 +1,4 @@
-"""Review of a proposal: the checks before submission, comments, comparison with last time, examples and 照会.
+"""Review of a proposal: pre-submission checks, comments, comparison with last time, examples and inquiries (照会).
 
 Start at `checks/running.py`.
 """

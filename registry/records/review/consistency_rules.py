@@ -1,4 +1,7 @@
-"""A sheet that an accepted record's answers call for, and that was left out or has ended (`registry.consistency`)."""
+"""The consistency rule for records that an accepted record's answers require, but that are missing or have ended.
+
+See `registry.activities.consistency`.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -25,7 +28,11 @@ def _goes_on(day: date) -> Q:
 
 
 class MissingSheets(RecordRule):
-    """Only a choice counts. The keywords of the check F13 are a hint for a reader, and would raise false alarms."""
+    """A consistency rule that finds accepted records whose answer `choice` requires a missing record of kind `called`.
+
+    Only the selected choice counts. The keywords of check F13 are a hint for a reader, and would raise false alarms
+    here.
+    """
 
     label = "必要な記録票なし"
     columns = ["answers"]
@@ -42,7 +49,7 @@ class MissingSheets(RecordRule):
 
     def rows(self, day: date) -> QuerySet:
         own = self.model.objects.filter(Q((self.kind.identity, OuterRef(OuterRef(self.kind.identity)))))
-        # Filed together, the two belong together through later changes, as when only one names the contractor.
+        # Records filed together stay a pair through later changes, for example when only one names the contractor.
         together = Q((f"{self.called.identity}__versions__proposal__in", own.values("proposal")))
         business = Q(activity=OuterRef("activity")) | Q(activity_name=OuterRef("activity_name"), activity=None)
         pair = business & (Q(partner=OuterRef("partner")) | Q(partner_name=OuterRef("partner_name")))
@@ -76,7 +83,10 @@ class MissingSheets(RecordRule):
             yield Inconsistency(self, row, words, [partner_key(partner)], since, [start])
 
     def _sheets(self, day: date) -> QuerySet:
-        """Those of the kind that is called for. A draft counts: it is a task of its own."""
+        """Return the records of the required kind that have not ended by `day`.
+
+        Drafts count, as they have their own task.
+        """
         sheets: QuerySet = self.called.model.objects.filter(_goes_on(day)).order_by()
         return sheets.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
 

@@ -1,4 +1,4 @@
-"""What a new sheet need not ask, because its activity says it already."""
+"""Default values for a new record, taken from its activity registration."""
 
 from datetime import timedelta
 
@@ -12,7 +12,7 @@ from registry.records.models import RecordVersion
 from registry.records.sheets.kinds import LINKAGE, kind_of
 
 SOURCE = "業務登録"
-# The start of an activity that has run for longer says nothing about a new sheet.
+# If the activity began longer ago than this, its start date is no guide for a new record.
 _JUST_BEGUN = timedelta(days=31)
 
 
@@ -23,7 +23,7 @@ def activity_of(record: RecordVersion) -> ActivityVersion | None:
 
 
 def values_from(activity: ActivityVersion | None, record: RecordVersion) -> dict[str, object]:
-    """Return the start and the number of persons, as far as the sheet lacks them."""
+    """Return the activity's start date and number of persons as values for those fields that the record lacks."""
     if activity is None:
         return {}
     kind = kind_of(record)
@@ -45,7 +45,7 @@ def _start(activity: ActivityVersion) -> PartialDate | None:
 
 
 def _with_unit(persons: str) -> str:
-    """An activity may give a bare number, while a sheet needs the unit."""
+    """Return the number of persons with its unit. An activity may give a bare number, but a record needs the unit."""
     try:
         return volumes.parse(persons).text
     except PersonsTextError:

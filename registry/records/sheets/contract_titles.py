@@ -1,4 +1,4 @@
-"""The 件名 that a new 外部委託記録票 takes from its proposal."""
+"""Derives the subject (件名) of a new outsourcing record (外部委託記録票) from its proposal's title."""
 
 from registry.records.sheets.kinds import KINDS, OUTSOURCING
 
@@ -6,13 +6,16 @@ _JOINT = "に係る"
 
 
 def is_suggested(proposal_title: str) -> bool:
-    """Return whether it ends in the kinds of its sheets, as `Plan.title` does."""
+    """Return whether the title has the form that `Plan.title` suggests, ending in a list of record kinds."""
     _, joint, ending = proposal_title.rpartition(_JOINT)
     return bool(joint) and set(ending.split("・")) <= {kind.short for kind in KINDS.values()}
 
 
 def contract_title(proposal_title: str) -> str:
-    """Return the title without the other kinds of sheets that a suggested one ends in."""
+    """Return the contract subject for a proposal title: a suggested title's list of kinds is reduced to outsourcing.
+
+    Any other title is returned unchanged.
+    """
     if is_suggested(proposal_title):
         return f"{proposal_title.rpartition(_JOINT)[0]}{_JOINT}{OUTSOURCING.short}"
     return proposal_title

@@ -1,4 +1,4 @@
-"""Whether a sheet prints the bracket for the council's date and 諮問番号."""
+"""Decides whether a sheet prints the bracket for the council's date and consultation number (諮問番号)."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -9,7 +9,9 @@ from registry.records.states import Route, Status
 
 
 def bracket_values(record: Any) -> dict[str, bool]:
-    """For each bracket, whether it is filled or a 諮問 is going to fill it."""
+    """Return, for the record's two council brackets, whether each is filled in or a consultation (諮問)
+    will fill it.
+    """
     of_change = record.is_change and hasattr(record, "change_council_date")
     change = hasattr(record, "change_council_date") and (
         record.change_council_date or record.change_consultation_number or (of_change and _is_consulted(record))
@@ -19,10 +21,13 @@ def bracket_values(record: Any) -> dict[str, bool]:
 
 
 def _is_consulted(record: RecordVersion) -> bool:
-    """A record gets its route when it is submitted; before, the field holds a default."""
+    """Return whether the record was submitted for consultation (諮問). Before submission, `route` is only a default."""
     return record.route == Route.CONSULTATION and record.status not in (Status.DRAFT, Status.AWAITING_HEAD)
 
 
 def shows_bracket(values: Values, layout: Mapping[str, Any], name: str = "council") -> bool:
-    """The forms of the ordinance print it also when it is empty."""
+    """Return whether the sheet prints the council bracket `name`.
+
+    The ordinance's forms print it even when empty; a layout with `omits_empty_brackets` does not.
+    """
     return bool(values.get(f"has_{name}")) or not layout["wording"].get("omits_empty_brackets")

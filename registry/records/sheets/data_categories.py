@@ -1,6 +1,7 @@
-"""Whether a record handles 要配慮個人情報 and 特定個人情報: what its items and its activity suggest.
+"""Suggests whether a record handles sensitive information (要配慮個人情報) or My Number data (特定個人情報).
 
-A suggestion is never stored. The words only hint at the categories of 法第2条第3項 and 令第2条; the clerk decides.
+A suggestion comes from the record's items and its activity, and is never stored. The keywords only hint at the
+categories of 法第2条第3項 and 令第2条; the clerk decides.
 """
 
 import re
@@ -19,12 +20,15 @@ _ITEMS = ("items", "provided_items", "received_items", "kinds_other")
 
 
 def items_of(record: Any) -> str:
-    """All that the record says of its items, whatever its kind."""
+    """Return the text of all of the record's data item fields, joined and NFKC-normalized."""
     return unicodedata.normalize("NFKC", " ".join(getattr(record, name, "") for name in _ITEMS))
 
 
 def suggestions(record: Any) -> dict[str, str]:
-    """By field, a sentence where something speaks for 含む; one query for what its activity says."""
+    """Return a dict from data category field to a hint sentence, where something suggests the answer "included" (含む).
+
+    It takes one query, for the record's activity.
+    """
     items, activity = items_of(record), _activity_of(record)
     found = {}
     for name, words in zip(FIELDS, (SENSITIVE_WORDS, NUMBER_WORDS), strict=True):
@@ -40,7 +44,10 @@ def suggestions(record: Any) -> dict[str, str]:
 
 
 def _activity_of(record: Any) -> Any:
-    """Whose data it is: of a use for another purpose, the providing activity."""
+    """Return the latest registered values of the activity that holds the record's data, or None if there is none.
+
+    For an out-of-purpose use, that is the providing activity.
+    """
     key = getattr(record, "providing_activity_id", record.activity_id)
     versions = ActivityVersion.objects.filter(activity=key, valid_from__isnull=False).order_by("-valid_from")
     return versions.values("items", "has_sensitive", "registered_on").first() if key else None

@@ -1,16 +1,19 @@
-"""What a field of a 記録票 is. Each module of `kinds` declares its own, in the order of the paper."""
+"""Describes the fields of a record (記録票).
+
+Each module of `kinds` declares its own, in the order of the printed form.
+"""
 
 from dataclasses import KW_ONLY, dataclass
 from enum import Enum, auto
 
 
 class Owner(Enum):
-    """What a value holds for, which decides the other sheets that may take it over."""
+    """What a field's value is specific to, which decides the other records that it may be copied to."""
 
-    ACTIVITY = auto()  # differs between the sheets that one proposal has for several activities
-    PLAN = auto()  # may be shared by all sheets of a proposal
-    COUNTERPART = auto()  # is never written into a sheet about another partner or providing activity
-    COMPANY = auto()  # nor does it pass to the partner that takes the record over
+    ACTIVITY = auto()  # differs between a proposal's records for different activities
+    PLAN = auto()  # may be shared by all records of a proposal
+    COUNTERPART = auto()  # is never copied to a record about another partner or providing activity
+    COMPANY = auto()  # like COUNTERPART, and is not passed on to a partner that takes the record over
 
 
 @dataclass(frozen=True)
@@ -19,9 +22,9 @@ class SheetField:
     owner: Owner
     _: KW_ONLY
     cell: str  # the row of the sheet that prints it; empty where none does
-    question: str  # a key of fixtures/interview.toml; empty for a link that follows from a typed number
-    is_folded: bool = False  # under the question's `more_label`
-    column: str | None = ""  # of import and export, where that is not its name; None where no column carries it
+    question: str  # a key of fixtures/interview.toml; empty for a link that is derived from an entered number
+    is_folded: bool = False  # shown collapsed, under the question's `more_label`
+    column: str | None = ""  # its import and export column, if that differs from its name; None if it has no column
 
 
 ACTIVITY_LINK = SheetField("activity", Owner.ACTIVITY, cell="", question="", column="business")

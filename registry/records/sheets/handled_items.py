@@ -1,11 +1,13 @@
-"""A contractor handles both what a linkage sends to it and what the linkage receives from it."""
+"""Converts between a contractor's data items and a linkage's: the contractor handles both those sent and received."""
 
 from registry.records.models import LinkageVersion
 from registry.records.review.checks.items import Item, missing, read_items, received_items, split_items
 
 
 def with_received(items: str, linkage: LinkageVersion) -> str:
-    """Return `items` with a further line for the received items that they lack."""
+    """Return a contractor's `items` with an extra line for any items that the linkage only receives and
+    `items` lacks.
+    """
     lacking = missing(_only_received(linkage), read_items(items).all)
     if not items or not lacking:
         return items

@@ -1,4 +1,4 @@
-"""What a new sheet takes over from a sheet of another kind in the same proposal."""
+"""Finds the values that a new record inherits from a record of another kind in the same proposal."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -9,7 +9,7 @@ from registry.records.sheets.handled_items import with_received, without_receive
 from registry.records.sheets.kinds import kind_of
 from registry.records.sheets.kinds.base import is_empty
 
-# A field, and the fields of other kinds that say the same.
+# Field -> the fields of other record kinds that mean the same.
 _OF_THE_PLAN = {
     "purpose": ("purpose",),
     "period_from": ("period_from", "linked_on"),
@@ -35,7 +35,10 @@ def earlier_of_another_kind(record: RecordVersion, records: Sequence[RecordVersi
 
 
 def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, Any]:
-    """Values for empty fields of `record`, in the order of its sheet. Nothing is taken of another partner."""
+    """Return values from `source` for the empty fields of `record`, in the order of its sheet.
+
+    Partner values are not taken if `source` names a different partner.
+    """
     fields = dict(_OF_THE_PLAN)
     for name, group in (("activity_name", _OF_THE_BUSINESS), ("partner_name", _OF_THE_PARTNER)):
         if getattr(record, name, "") in ("", getattr(source, name, "")):
@@ -45,7 +48,7 @@ def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, An
         ("period_to", "continues_from"),
         ("continues_from", "period_from"),
     ):
-        if getattr(record, other, None):  # a sheet has only one of the two lines of a period
+        if getattr(record, other, None):  # a record uses only one of the two ways to state its period
             del fields[name]
     values = {}
     for name in kind_of(record).editable:
@@ -59,7 +62,9 @@ def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, An
 
 
 def said_on(source: RecordVersion, record: RecordVersion, name: str) -> object:
-    """What `source` says that answers the field `name` of `record`; None where it has no such field."""
+    """Return the value on `source` that corresponds to the field `name` of `record`, or None if it has
+    no such field.
+    """
     if name == "items" and isinstance(source, LinkageVersion) and isinstance(record, OutsourcingVersion):
         return with_received(source.provided_items, source)
     if name == "provided_items" and isinstance(source, OutsourcingVersion) and isinstance(record, LinkageVersion):
@@ -69,7 +74,7 @@ def said_on(source: RecordVersion, record: RecordVersion, name: str) -> object:
 
 
 def gaps_for(record: RecordVersion, source: RecordVersion, names: Sequence[str]) -> list[str]:
-    """Return the empty fields of `record` that take what `source` says in one of `names`."""
+    """Return the empty fields of `record` that can be filled from one of the fields `names` of `source`."""
     carried = [*_OF_THE_PLAN]
     if getattr(record, "partner_name", "") in ("", getattr(source, "partner_name", "")):
         carried += [*_OF_THE_PARTNER, *CATEGORIES]

@@ -1,6 +1,7 @@
-"""Which grounds are open to a use or a provision from 2023-04-01, and what a recipient abroad needs besides.
+"""Determines the legal grounds allowed for a use or provision from 2023-04-01, and what a recipient abroad also needs.
 
-They follow from whose data it is (an ordinary organ, a clinic, the assembly) and from whether it is 特定個人情報.
+They depend on who holds the data (an ordinary organ, a clinic, the assembly) and on whether it is My Number data
+(特定個人情報).
 """
 
 from collections.abc import Iterator
@@ -27,7 +28,10 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, kind_of
 
 
 class Family(NamedTuple):
-    """The grounds of one article; `rule` says to whom they apply, as a refusal of all others."""
+    """The group of legal grounds from one article.
+
+    `rule` is the error message shown when another ground is selected.
+    """
 
     title: str
     grounds: tuple[TextChoices, ...]
@@ -85,7 +89,7 @@ BETWEEN_ORGANS = Family(
     "他の実施機関が保有する情報の利用は、内部での利用ではなく提供に当たります。"
     "根拠は、法第69条第2項第2号ではなく、同項第3号などを選択してください。",
 )
-# With these a recipient abroad needs nothing more: 法第71条第1項, and for clinics 第28条第1項.
+# With these grounds a recipient abroad needs nothing more: 法第71条第1項, and for clinics 第28条第1項.
 _ENOUGH_ABROAD = {
     ActGround.LAW, ActGround.SPECIAL, NumberGround.PROVISION, AssemblyGround.RULE, MedicalGround.LAW,
     MedicalGround.LIFE, MedicalGround.HEALTH, MedicalGround.COOPERATION, MedicalGround.RESEARCH,
@@ -93,24 +97,31 @@ _ENOUGH_ABROAD = {
 
 
 def families_of_kind(record: Any) -> list[Family]:
-    """All that a record of this kind can have, the ordinary one first; no query."""
+    """Return every group of legal grounds that a record of this kind can have, the ordinary one first.
+
+    Makes no query.
+    """
     code = kind_of(record).code
     return [*_BY_BODY[code].values(), number_family(record)]
 
 
 def number_family(record: Any) -> Family:
-    """The ground that a record of this kind needs for 特定個人情報."""
+    """Return the group of legal grounds that a record of this kind must use for My Number data (特定個人情報)."""
     return _BY_NUMBER[kind_of(record).code]
 
 
 def families_by_body(record: Any) -> list[Family]:
-    """Those of the department that holds the data: of a use, the providing one. A clinic may also cite 法第18条."""
+    """Return the groups of legal grounds that apply to the type of body that holds the record's data.
+
+    For an out-of-purpose use, the holder is the providing department. A clinic that uses the data may also cite
+    法第18条.
+    """
     by_body, own = _BY_BODY[kind_of(record).code], record.proposal.department
     provider = getattr(record, "providing_department", None) or own
     user, holder = own.body, provider.body
     if (user, holder) == (Body.ASSEMBLY, Body.ORDINARY):
         return [TO_THE_ASSEMBLY]
-    # 第2号 stays open beside 第3号, so that a record which was accepted on it can still be corrected and ended.
+    # 第2号 stays selectable beside 第3号, so that a record accepted on that ground can still be corrected and ended.
     between = [BETWEEN_ORGANS] if holder is Body.ORDINARY and not is_same_organ(own, provider) else []
     if (user, holder) == (Body.MEDICAL, Body.ORDINARY):
         return [by_body[holder], *between, by_body[user]]
@@ -118,22 +129,28 @@ def families_by_body(record: Any) -> list[Family]:
 
 
 def is_same_organ(one: Department, other: Department) -> bool:
-    """By name, since charts of different years have 区長 and 区長部局 for one 実施機関."""
+    """Return whether two departments belong to the same organ (実施機関).
+
+    Names are compared too, because organization charts of different years have 区長 and 区長部局 for the same organ.
+    """
     return one.lineage[-1] == other.lineage[-1] or organ_name(one) == organ_name(other)
 
 
 def open_families(record: Any) -> list[Family]:
-    """The families from which `record` must take its grounds."""
+    """Return the groups of legal grounds from which `record` must choose."""
     return [number_family(record)] if record.has_number_data else families_by_body(record)
 
 
 def ticked_families(record: Any) -> list[Family]:
-    """Those of which something is ticked; no query."""
+    """Return the groups of legal grounds in which the record has at least one ground selected. Makes no query."""
     return [family for family in families_of_kind(record) if set(family.grounds) & set(record.grounds)]
 
 
 def ground_problems(record: Any) -> Iterator[str]:
-    """What the law refuses of the current grounds that are ticked. Queries only without 特定個人情報."""
+    """Yield an error message if the law does not allow the record's selected grounds under the current Act.
+
+    It queries only for a record without My Number data (特定個人情報).
+    """
     ticked = [CURRENT_GROUNDS[code] for code in record.grounds if code in CURRENT_GROUNDS]
     if record.number_data == NumberData.EXCHANGE_LOG and kind_of(record) is OUT_OF_PURPOSE:
         yield (
@@ -149,7 +166,10 @@ def ground_problems(record: Any) -> Iterator[str]:
 
 
 def foreign_problems(record: Any) -> Iterator[str]:
-    """What a provision to a third party abroad lacks; no query."""
+    """Yield an error message if a provision's fields on a recipient abroad are missing or inconsistent.
+
+    Makes no query.
+    """
     if kind_of(record) is not PROVISION:
         return
     country, article = record.foreign_country.strip(), foreign_article(record)
@@ -170,10 +190,12 @@ def foreign_problems(record: Any) -> Iterator[str]:
 
 
 def foreign_article(record: Any) -> str:
-    """The article on recipients abroad that goes with the record's grounds."""
+    """Return the citation of the article on recipients abroad that matches the record's legal grounds."""
     return "法第28条" if set(MEDICAL_PROVISION) & set(record.grounds) else "法第71条"
 
 
 def seems_number_data(record: Any) -> bool:
-    """Whether its items name the 個人番号 while it does not say that it has 特定個人情報."""
+    """Return whether the record's items mention My Number (個人番号) although it does not declare such data
+    (特定個人情報).
+    """
     return not record.has_number_data and bool(NUMBER_WORDS.search(items_of(record)))

@@ -1,4 +1,4 @@
-"""What the sheets of one kind in a proposal may share. Their activities or their counterparts tell them apart."""
+"""Compares the records of one proposal by activity and counterpart, to decide which values they may share."""
 
 from collections.abc import Iterable, Sequence
 
@@ -8,32 +8,35 @@ from registry.records.sheets.kinds.base import is_empty
 
 
 def differing(one: RecordVersion, other: RecordVersion, names: Iterable[str]) -> list[str]:
-    """Those of the fields in which two sheets say different things."""
+    """Return the fields among `names` in which the two records differ."""
     return [name for name in names if one.serializable_value(name) != other.serializable_value(name)]
 
 
 def are_of_two_activities(one: RecordVersion, other: RecordVersion) -> bool:
-    """Whether both name an activity, and not the same."""
+    """Return whether both records name an activity, and the activities differ."""
     both = one.activity_name and other.activity_name
     return bool(both and differing(one, other, ["activity_number", "activity_name"]))
 
 
 def are_of_one_service(linkage: RecordVersion, contract: RecordVersion) -> bool:
-    """Whether a linkage leads to the contractor of the same activity."""
+    """Return whether the linkage and the contract name the same partner and activity, and neither is an end record."""
     if linkage.is_end or contract.is_end:
         return False
     return not differing(linkage, contract, ["partner_name", "activity_name"])
 
 
 def shares_counterpart(source: RecordVersion, other: RecordVersion) -> bool:
-    """Whether `other` has the counterpart of `source`, or is for another activity and has none yet."""
+    """Return whether `other` has the same counterpart as `source`, or is for another activity and has none yet.
+
+    The counterpart is the partner or the providing activity.
+    """
     names = kind_of(source).counterpart
     is_open = all(is_empty(other.serializable_value(name)) for name in names)
     return not differing(source, other, names) or (is_open and are_of_two_activities(source, other))
 
 
 def number_of(record: RecordVersion, records: Sequence[RecordVersion]) -> int:
-    """Return its place among the proposal's `records`, or 0 for the only sheet of its kind, which needs no number."""
+    """Return the record's 1-based position in the proposal's `records`, or 0 if it is the only one of its kind."""
     if sum(type(other) is type(record) for other in records) == 1:
         return 0
     return records.index(record) + 1

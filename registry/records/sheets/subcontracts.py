@@ -1,15 +1,18 @@
-"""再委託 on the sheet: the day of each consent has its label where the layout has one."""
+"""Renders a sheet's subcontracts (再委託) cell, labelling each consent date if the layout has a label for it."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from nerima_core.printing.cells import Values
 
-Lines = Sequence[tuple[str, str]]  # the words of each line, and the day of its consent
+Lines = Sequence[tuple[str, str]]  # the text of each line, and the date of its consent
 
 
 class SubcontractsCell(str):
-    """As a text it has no labels, because the digests of stored packets are made from that text."""
+    """The text of a sheet's subcontracts cell, which also keeps its `lines` for rendering with labels.
+
+    The string itself has no labels, because the digests of stored packets are computed from it.
+    """
 
     lines: Lines
 
@@ -21,7 +24,10 @@ class SubcontractsCell(str):
 
 
 def with_consent_labels(values: Values, layout: Mapping[str, Any]) -> Values:
-    """The wording of a sheet that was submitted earlier has no label."""
+    """Return `values` with the layout's label before each consent date in the subcontracts cell.
+
+    The layouts of sheets submitted earlier have no such label.
+    """
     cell = values.get("subcontracts")
     if not isinstance(cell, SubcontractsCell):
         return values

@@ -1,4 +1,4 @@
-"""What the answers of a survey contradict (`registry.consistency`)."""
+"""The consistency rule for records that contradict a survey answer (`registry.activities.consistency`)."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -14,7 +14,9 @@ from registry.records.surveys.surveys import DAY, SurveyedVersion
 
 
 class AnsweredEnds(RecordRule):
-    """The department answered a 終了日, and the record is still in force."""
+    """A consistency rule that finds records still in force although a survey answer gave an end date
+    (終了日) for them.
+    """
 
     label = "終了と回答済み"
 
@@ -40,11 +42,11 @@ class AnsweredEnds(RecordRule):
                 continue
             words = f"状況調査で終了日を{format_date(last)}と回答していますが、記録票は終了していません。"
             misfit = self.offer_change(Inconsistency(self, row, words, [last], last + DAY), ends_on=last)
-            misfit.is_inherited = False  # it was answered here, even where the day lies before the migration
+            misfit.is_inherited = False  # The answer was given in this system, even if its date precedes the migration.
             yield misfit
 
     def _answers(self) -> QuerySet:
-        """For a subquery. A sheet that is still being filled in has answered nothing."""
+        """Return a subquery of the record's survey rows that give an end date, ignoring draft answer sheets."""
         rows = SurveyRow.objects.filter(**{self.kind.identity: OuterRef(self.kind.identity)})
         return rows.filter(ended_on__isnull=False, in_scope=True).exclude(sheet__status=SheetStatus.DRAFT).order_by()
 

@@ -1,4 +1,4 @@
-"""The question which of a contract's companies is meant."""
+"""A form field for choosing one of the companies that have had a contract."""
 
 from collections.abc import Sequence
 
@@ -11,7 +11,10 @@ COMPANY = "contract_version"
 
 
 class CompanyField(forms.TypedChoiceField):
-    """Cleans to the first version of the chosen company's period, which a later renewal does not change."""
+    """A choice among the companies that have had a contract.
+
+    It cleans to the first version of the chosen company's period, which a later renewal does not change.
+    """
 
     def __init__(self, periods: Sequence[CompanyPeriod], *, required: bool = False) -> None:
         self.periods = periods

@@ -32,7 +32,10 @@ def _consent_field(row: dict[str, str]) -> forms.Field:
 
 
 class ContractForm(StepForm):
-    """The fields `names`, as the sheet's form has them."""
+    """The form for entering contract details after acceptance.
+
+    It takes the fields in `names` from the record's form.
+    """
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
@@ -58,7 +61,7 @@ class ContractForm(StepForm):
         return address
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
+        """Return the keyword arguments for `record_contract`."""
         values = dict(self.cleaned_data)
         values.pop("is_early", None)
         return {"lock": values.pop("lock"), "values": values}

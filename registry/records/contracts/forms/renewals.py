@@ -1,4 +1,4 @@
-"""The table in which a department marks its contracts (年度更新)."""
+"""The table form in which a department chooses to renew, change or end each contract (年度更新)."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
@@ -32,7 +32,11 @@ _LINKAGE = "linkage"
 
 
 class RenewalRow(NamedTuple):
-    """`missing` is what its migrated sheet lacks, as the next one would. `with_linkage` is there for a pair."""
+    """One contract's row in the renewal table.
+
+    `missing` names the required fields that its migrated sheet lacks, and that the next sheet would lack too.
+    `with_linkage` is the checkbox for including the paired linkage, or None if there is no such linkage.
+    """
 
     contract: Contract
     missing: list[str]
@@ -44,7 +48,10 @@ class RenewalRow(NamedTuple):
 
 
 class _DayNear(WholeDateField):
-    """「3/31」 is the one nearest to `expected`, which may be more than a year away."""
+    """A date field that reads a date without a year (「3/31」) as the one nearest to `expected`.
+
+    `expected` may be more than a year from today.
+    """
 
     def __init__(self, expected: date) -> None:
         super().__init__()
@@ -55,7 +62,10 @@ class _DayNear(WholeDateField):
 
 
 class RenewalForm(ProjectForm):
-    """The fields of a row are named after its record: 「choice_12」."""
+    """The yearly renewal table, with one row of fields per contract.
+
+    Field names end in the record's pk: `choice_12`.
+    """
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
     facts = forms.CharField(label="表示した変更", widget=forms.HiddenInput)
@@ -117,7 +127,9 @@ class RenewalForm(ProjectForm):
             )
 
     def _compare_rows(self) -> None:
-        """Note whether the table has lost or gained rows since it was opened; a new row shows as it would open."""
+        """Detect whether the table's rows or facts changed since the page was opened, and give new rows
+        their defaults.
+        """
         sent = {key for key in self.data if key.startswith("choice_")}
         shown = {field_key("choice", one.record.pk): one.record.pk for one in self.contracts}
         self.has_other_rows = sent != set(shown)
@@ -133,7 +145,7 @@ class RenewalForm(ProjectForm):
         self.data = data
 
     def clean(self) -> dict[str, Any]:
-        """Nothing is decided about a table that the user has not seen."""
+        """Reject the form if its rows or facts changed since the user opened the page."""
         if self.has_other_rows:
             raise forms.ValidationError(
                 "この画面を開いた後に、対象の契約が変わりました。表を確認して、もう一度操作してください。"
@@ -147,7 +159,10 @@ class RenewalForm(ProjectForm):
         return self.cleaned_data
 
     def _require_own_choices(self) -> None:
-        """Renewing a contract that another has taken over would put two companies in force for one job."""
+        """Add an error to each row that has no choice although a new contract may be replacing it.
+
+        Renewing such a contract by default would put two companies in force for one job.
+        """
         for pk, successor in self.successors.items():
             key = field_key("choice", pk)
             if self.cleaned_data.get(key) == RenewalChoice.NONE and pk != self.opened:
@@ -168,12 +183,12 @@ class RenewalForm(ProjectForm):
 
     @property
     def opened(self) -> int | None:
-        """The contract whose button 変更内容を入力 was pressed."""
+        """The pk of the record whose "enter changes" button (変更内容を入力) was pressed, or None."""
         pressed = parse_pk(self.data.get("open", ""))
         return pressed if any(contract.record.pk == pressed for contract in self.contracts) else None
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
+        """Return the keyword arguments for `renew_contracts`."""
         given, marks = self.cleaned_data, {}
         opened = self.opened
         for contract in self.contracts:

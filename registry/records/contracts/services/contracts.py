@@ -1,4 +1,6 @@
-"""What is known of an outsourcing only after its acceptance: the signed contract, and the return of the data."""
+"""Services that record what is known only after an outsourcing is accepted: the signed contract and the
+data's return.
+"""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -36,17 +38,20 @@ _PAST_DAYS = ("clauses_signed_on", "return_certificate_on")
 
 
 def has_contract(record: RecordVersion) -> bool:
-    """Whether the record is an outsourcing that has its period of validity."""
+    """Return whether the record is an outsourcing that has a period of validity (`valid_from` is set)."""
     return isinstance(record, OutsourcingVersion) and record.valid_from is not None
 
 
 def open_fields(record: RecordVersion, names: Iterable[str] = (*SIGNING, *ENDING)) -> list[str]:
-    """Those of `names` that are still empty. What was approved changes only by a 変更 or a 正誤."""
+    """Return the fields in `names` that are still empty on the record.
+
+    Only these may be filled in. An approved value needs a change (変更) or a correction (正誤).
+    """
     return [name for name in names if is_empty(getattr(record, name))]
 
 
 def open_at_signing(record: RecordVersion) -> list[str]:
-    """Return the names of all that 契約内容の登録 still asks for."""
+    """Return the names of the fields still to be entered on the contract details form (契約内容の登録)."""
     names = list(undecided_partners.FIELDS) if undecided_partners.may_be_named(record) else []
     if isinstance(record, OutsourcingVersion):
         names += [*open_fields(record, SIGNING), *open_consents(record)]
@@ -67,7 +72,10 @@ def _with_consents(record: OutsourcingVersion, days: Mapping[str, date | None]) 
 def record_contract(
     record: OutsourcingVersion, *, values: Mapping[str, Any], lock: int, actor: Actor
 ) -> OutsourcingVersion:
-    """Fill in a 未定 partner and empty fields. Raises DomainError, StaleEdit, ValidationError."""
+    """Fill in the record's undecided (未定) partner and its empty contract fields.
+
+    Raises DomainError, StaleEdit, ValidationError.
+    """
     record = locked_record(record, actor, ACTION)
     if not (has_contract(record) or undecided_partners.may_be_named(record)):
         raise DomainError(
@@ -85,7 +93,7 @@ def record_contract(
 
 
 def _fill_in(record: OutsourcingVersion, values: Mapping[str, Any], actor: Actor) -> bool:
-    """Return whether `values` had anything for an empty field."""
+    """Save `values` into the record's empty contract fields, and return whether any field was filled."""
     before = columns_of(record)
     filled = [name for name in open_fields(record) if not is_empty(values.get(name))]
     subcontracts = _with_consents(record, values)

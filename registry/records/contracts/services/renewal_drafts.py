@@ -1,4 +1,8 @@
-"""The next sheets of a 年度更新. A 変更 is a draft from the first save on, so that one approval covers its cells."""
+"""Builds the next term's sheets for a yearly renewal (年度更新).
+
+A line marked as a change (変更) gets its draft at the first save, so that the batch's approval covers the changed
+cells.
+"""
 
 from collections.abc import Iterator, Sequence
 from copy import copy
@@ -27,7 +31,10 @@ _TERM = ("period_from", "period_to", "continues_from", "contract_from", "contrac
 
 
 def next_versions(lines: Sequence[RenewalLine], proposal: Proposal) -> list[tuple[RenewalLine, RecordVersion]]:
-    """Return the unsaved sheets of the new contracts and then of their links, with the facts of their first day."""
+    """Return (line, unsaved sheet) pairs for the next term: first the contracts, then their linkages.
+
+    Each sheet has the facts that apply on its first day.
+    """
     contracts = [(line, _next_contract(line, proposal)) for line in lines]
     linkages = [(line, _next_linkage(line, proposal)) for line in lines if line.takes_linkage]
     for of_one_kind in filter(None, (contracts, linkages)):
@@ -47,7 +54,10 @@ def _next_contract(line: RenewalLine, proposal: Proposal) -> RecordVersion:
 
 
 def _write_term(sheet: OutsourcingVersion, line: RenewalLine) -> None:
-    """A record without an end, or with a later one, keeps it."""
+    """Set the line's new term and contract number on the sheet. Does not save.
+
+    A record that has no end, or ends after the new term, keeps that end.
+    """
     first = cast(date, line.starts_on)
     last = cast(date, line.ends_on)
     set_start(sheet, first)
@@ -68,7 +78,7 @@ def _next_linkage(line: RenewalLine, proposal: Proposal) -> RecordVersion:
 
 
 def draft_change(line: RenewalLine, actor: User, action: str) -> None:
-    """Give a 変更 its proposal, with the sheets of the new term. The caller saves the line."""
+    """Create the draft proposal and the new term's sheets for a line marked as a change. The caller saves the line."""
     batch = line.batch
     proposal = Proposal(title=f"{str(line)[:190]}（変更）", department=batch.department, token=uuid4())
     proposal.written_by = batch.written_by
@@ -79,7 +89,10 @@ def draft_change(line: RenewalLine, actor: User, action: str) -> None:
 
 
 def follow_line(line: RenewalLine, saved: RenewalLine, actor: User) -> None:
-    """Make, change or withdraw a line's draft. `saved` is the line as it was. The caller saves the line."""
+    """Create, update or withdraw the line's draft proposal to match the line.
+
+    `saved` is the line before the edit. The caller saves the line.
+    """
     if line.choice != RenewalChoice.CHANGE or line.draft is None:
         discard_draft(line, actor, ACTION)
     if line.choice != RenewalChoice.CHANGE or any(period_faults(line)):
@@ -105,7 +118,10 @@ def follow_line(line: RenewalLine, saved: RenewalLine, actor: User) -> None:
 
 
 def discard_draft(line: RenewalLine, actor: User, action: str, reason: str = "") -> None:
-    """Withdraw the draft that the line holds. One that has gone its own way stays. The caller saves the line."""
+    """Withdraw the line's draft proposal and detach it from the line. The caller saves the line.
+
+    A proposal that has left the batch, for example by a transfer, is detached but not withdrawn.
+    """
     if line.proposal is not None and holding_lines().filter(pk=line.pk).exists():
         move(lock_proposal(line.proposal), Status.WITHDRAWN, actor=actor, action=action, reason=reason)
     line.proposal = None
@@ -113,7 +129,7 @@ def discard_draft(line: RenewalLine, actor: User, action: str, reason: str = "")
 
 
 def period_faults(line: RenewalLine) -> Iterator[tuple[str, str]]:
-    """Yield the field and the message of what is wrong with the new term."""
+    """Yield (field name, message) for each error in the line's new term."""
     first = line.starts_on
     last = line.ends_on
     if first is None:

@@ -1,4 +1,4 @@
-"""What the approval of a 年度更新 writes into the register, and how that is taken back."""
+"""Writes an approved yearly renewal (年度更新) into the register, and undoes it."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -30,7 +30,10 @@ _UNDO = "undo_renewal"
 
 @dataclass(frozen=True)
 class Effects:
-    """Of one approval, whose service has locked the records and saves the lines."""
+    """Writes one approved renewal batch into the register.
+
+    The calling service locks the records and saves the lines.
+    """
 
     batch: RenewalBatch
     department: Department
@@ -38,7 +41,10 @@ class Effects:
     action: str
 
     def apply(self, lines: Sequence[RenewalLine]) -> None:
-        """Set each line's proposal. Raises DomainError, which names the contract."""
+        """Renew, end or submit a change for each line's contract, and set the line's proposal if one is filed.
+
+        Raises DomainError, whose message names the contract.
+        """
         if renewed := [line for line in lines if line.choice == RenewalChoice.RENEW]:
             self._renew(renewed)
         self._end([line for line in lines if line.choice == RenewalChoice.END])
@@ -63,7 +69,11 @@ class Effects:
                 raise DomainError(f"「{line}」は更新できないため、差し戻してください。{refusal}") from refusal
 
     def _end(self, lines: Sequence[RenewalLine]) -> None:
-        """What outlasts its contract needs an end, which is complete and approved, and so goes to the office."""
+        """End the lines' contracts and linkages.
+
+        A record that ends with its contract simply expires. For the others, an end is submitted straight to the office,
+        because it is already complete and approved.
+        """
         outlasting = []
         for line in lines:
             for record in filter(None, (line.record, line.linkage)):
@@ -80,7 +90,7 @@ class Effects:
         self._submit(proposal, proposal.records())
 
     def _submit_change(self, line: RenewalLine) -> None:
-        if line.draft is None:  # nothing was entered: 1.0.0 asked for the cells after the approval
+        if line.draft is None:  # no changes entered yet: in 1.0.0 they were entered after the approval
             discard_draft(line, self.actor, self.action)
             draft_change(line, self.actor, self.action)
             return
@@ -108,8 +118,9 @@ class Effects:
 
 
 def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:
-    """The renewed versions were never in force. What the office has not accepted is withdrawn, or a 変更 a draft again.
+    """Undo the approval of the renewal lines, so that the renewed versions were never in force.
 
+    A change that the office has not accepted becomes a draft again, and an unaccepted end is withdrawn.
     Raises DomainError.
     """
     drafts = set()
@@ -129,7 +140,10 @@ def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:
 
 
 def undo_line(line: Any, *, reason: str, actor: User) -> None:
-    """One renewed version was never in force; the others stay. Raises as `undo`."""
+    """Undo one line's renewal, so that its new version was never in force. The other lines stay renewed.
+
+    Raises DomainError.
+    """
     proposal = lock_proposal(line.proposal)
     records: list[Any] = proposal.records()
     if proposal.status != Status.NOTIFIED:

@@ -1,4 +1,7 @@
-"""年度更新: a department marks its contracts, and its head approves, returns or undoes them together."""
+"""Services for the yearly renewal (年度更新).
+
+A department chooses what happens to each contract, and its head approves, returns or undoes the whole batch.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -40,7 +43,7 @@ TYPED = ("choice", "contract_number", "starts_on", "ends_on", "note")
 
 @dataclass(frozen=True)
 class Mark:
-    """What the department says of one contract."""
+    """A department's input for one contract in the renewal table: renew, change or end, and the new term."""
 
     choice: str
     contract_number: str = ""
@@ -54,7 +57,7 @@ class Mark:
 def renew_contracts(
     department: Department, *, marks: Mapping[int, Mark], lock: int, actor: User, late_reason: str = ""
 ) -> RenewalBatch:
-    """Save `marks`, by the key of their records, as the department's draft. Raises DomainError, StaleEdit."""
+    """Save `marks`, keyed by record pk, in the department's draft renewal batch. Raises DomainError, StaleEdit."""
     rules.require(actor, "renew_contracts", department)
     one_at_a_time(department)
     today = timezone.localdate()
@@ -78,14 +81,17 @@ def _draft_of(department: Department, lock: int, today: date) -> RenewalBatch:
     if batch.status != BatchStatus.DRAFT:
         raise DomainError(f"「{batch}」は、承認依頼済みです。残りの契約は、承認または差戻しの後に入力してください。")
     batch.check_lock(lock)
-    batch.department = department  # a successor goes on under its own name
+    batch.department = department  # a successor department takes over its predecessor's batch
     return batch
 
 
 def _write_lines(
     batch: RenewalBatch, marks: Mapping[int, Mark], contracts: Mapping[int, Contract], actor: User
 ) -> None:
-    """Only the lines that change get a history row. One that has left the table loses its choice."""
+    """Save `marks` as the batch's lines, and clear the choice of any stored line that is not in `marks`.
+
+    Only the lines that change are written, so only they get a history row.
+    """
     rows = batch.lines.select_related("record", "linkage")
     stored = {line.record_id: line for line in yearly_contracts.with_drafts(rows)}
     linkages = linkages_of({contracts[pk].record: contracts[pk].last_day for pk in marks}).offered
@@ -111,7 +117,10 @@ def _write_lines(
 
 @transaction.atomic
 def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
-    """承認依頼. Raises DomainError, and ValidationError by `field_key`."""
+    """Send the renewal batch to the department head for approval (承認依頼).
+
+    Raises DomainError, and ValidationError keyed by `field_key`.
+    """
     batch = lock_and_authorize(batch, actor, "request_renewal")
     lines = _require_complete(batch)
     batch.status, batch.return_reason = BatchStatus.AWAITING_HEAD, ""
@@ -124,7 +133,10 @@ def request_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
 
 @transaction.atomic
 def submit_renewal(batch: RenewalBatch, *, actor: User, on_paper: PaperApproval | None = None) -> RenewalBatch:
-    """A head approves a draft without being asked; the trail says so. Raises as `request_renewal`."""
+    """Approve a draft renewal batch directly, as a department head, without a prior request for approval.
+
+    The audit trail records it as a separate action. Raises DomainError, and ValidationError keyed by `field_key`.
+    """
     batch = lock_and_authorize(batch, actor, "submit_renewal")
     _require_complete(batch)
     return _approve(batch, None, "submit_renewal", actor, on_paper)
@@ -134,9 +146,10 @@ def submit_renewal(batch: RenewalBatch, *, actor: User, on_paper: PaperApproval 
 def approve_renewal(
     batch: RenewalBatch, *, version: str, actor: User, on_paper: PaperApproval | None = None
 ) -> RenewalBatch:
-    """課長の承認. A contract that was changed, ended or transferred since the request is left out.
+    """Approve the renewal batch as the department head (課長の承認), and write it into the register.
 
-    `version`: `yearly_contracts.version_of` on the head's page. Raises DomainError.
+    A contract that was changed, ended or transferred since the request is left out.
+    `version` is the `yearly_contracts.version_of` token from the head's page. Raises DomainError.
     """
     return _approve(lock_and_authorize(batch, actor, "approve_renewal"), version, "approve_renewal", actor, on_paper)
 
@@ -161,7 +174,7 @@ def _approve(
     batch.status, batch.approved_by, batch.approved_on, batch.return_reason = BatchStatus.APPROVED, actor, today, ""
     for line in lines:
         if line.exclusion:
-            line.proposal = None  # its draft goes on by itself
+            line.proposal = None  # detach its draft, which continues as an ordinary proposal
     renewal_effects.Effects(batch, department, actor, action).apply(standing)
     bulk.save_all_as(lines, actor, action=action)
     words = f"{department.name}の「{batch}」が承認されました（{summary(lines)}）。"
@@ -171,7 +184,7 @@ def _approve(
 
 @transaction.atomic
 def return_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
-    """差戻し: a draft again, with all that was typed."""
+    """Return the renewal batch to the department as a draft (差戻し), keeping all of its input."""
     batch = lock_and_authorize(batch, actor, "return_renewal")
     batch.status, batch.return_reason = BatchStatus.DRAFT, reason
     notify([_department(batch, actor)], f"「{batch}」を課長が差し戻しました。", batch.get_absolute_url(), actor=actor)
@@ -180,7 +193,7 @@ def return_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalB
 
 @transaction.atomic
 def withdraw_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
-    """取下げ before the approval; the contracts are a task again."""
+    """Withdraw an unapproved renewal batch and its drafts (取下げ). Its contracts are due for renewal again."""
     batch = lock_and_authorize(batch, actor, "withdraw_renewal")
     for line in yearly_contracts.marked_lines(batch):
         if line.proposal_id:
@@ -193,7 +206,10 @@ def withdraw_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> Renewa
 
 @transaction.atomic
 def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBatch:
-    """承認の取消し: a draft again; see `renewal_effects.undo`. Raises DomainError."""
+    """Undo the approval of the renewal batch (承認の取消し), making it a draft again.
+
+    See `renewal_effects.undo` for the effect on the register. Raises DomainError.
+    """
     department = _department(batch, actor)
     one_at_a_time(department)
     batch = lock_and_authorize(batch, actor, "undo_renewal")
@@ -210,7 +226,10 @@ def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBat
 
 @transaction.atomic
 def undo_renewal_line(batch: RenewalBatch, *, line: int, reason: str, actor: User) -> RenewalBatch:
-    """One unchanged contract is due again, and can be changed or ended. Raises as `undo_renewal`."""
+    """Undo the renewal of one contract that was renewed unchanged. It is then due again, and can be changed or ended.
+
+    `line` is the pk of its RenewalLine. Raises DomainError.
+    """
     batch = lock_and_authorize(batch, actor, "undo_renewal")
     found = batch.lines.filter(pk=line, choice=RenewalChoice.RENEW, proposal__isnull=False).first()
     if found is None:
@@ -223,13 +242,13 @@ def undo_renewal_line(batch: RenewalBatch, *, line: int, reason: str, actor: Use
 
 
 def summary(lines: Sequence[RenewalLine]) -> str:
-    """「そのまま更新38件、変更1件、対象外1件」."""
+    """Return the number of lines for each choice as text, such as 「そのまま更新38件、変更1件、対象外1件」."""
     counts = Counter("対象外" if line.exclusion else line.get_choice_display() for line in lines)
     return "、".join(f"{words}{counts[words]}件" for words in [*RenewalChoice.labels, "対象外"] if counts[words])
 
 
 def field_key(name: str, record: int) -> str:
-    """How an error, and the table's form, name a field of one line."""
+    """Return the name of one line's field in the renewal form and in validation errors, such as `choice_12`."""
     return f"{name}_{record}"
 
 
@@ -242,7 +261,7 @@ def _require_complete(batch: RenewalBatch) -> list[RenewalLine]:
     renewed = [line for line in lines if line.choice == RenewalChoice.RENEW and not any(_faults(line))]
     for line, sheet in renewal_drafts.next_versions(renewed, proposal):
         if isinstance(sheet, LinkageVersion) and sheet.over_outsourcing_id == line.record.outsourcing_id:
-            sheet.over_outsourcing = None  # the approval renews that first
+            sheet.over_outsourcing = None  # the approval renews that outsourcing first
         if problems := contradictions(sheet):
             faults[field_key("choice", line.record_id)] = f"{kind_of(sheet).label}：{''.join(problems)}"
     if faults:
@@ -268,7 +287,10 @@ def _faults(line: RenewalLine) -> Iterator[tuple[str, str]]:
 
 
 def draft_of(batch: RenewalBatch, record: int) -> OutsourcingVersion:
-    """Return the sheet on which a contract's cells are changed. Raises ValidationError by `field_key`."""
+    """Return the draft version in which the changes to one of the batch's contracts are entered.
+
+    `record` is the pk of the contract's current version. Raises ValidationError keyed by `field_key`.
+    """
     (line,) = yearly_contracts.with_drafts(batch.lines.filter(record=record))
     faults = {field_key(name, record): words for name, words in renewal_drafts.period_faults(line)}
     if faults or line.draft is None:

@@ -1,6 +1,6 @@
-"""A partner merges into another or is succeeded by it; and the way back from that and from a renaming.
+"""Services that record a partner's merger or succession, and that undo a succession or a renaming.
 
-No record is written: sheets keep their names, and `records.present_names` reads the rest from the partner.
+No record is written: sheets keep their names, and `register.current_names` reads the current ones from the partner.
 """
 
 from datetime import date
@@ -24,8 +24,11 @@ NOT_RENAMED = "取り消す名称の変更がありません。名称や旧名�
 
 @transaction.atomic
 def succeed_partner(partner: Partner, *, successor: Partner, on: date, reason: str, actor: Actor) -> Partner:
-    """合併・承継: `successor` takes over from `on`. Raises DomainError, ValidationError for a circle."""
-    # Both, in one order: two who enter opposite successions at once must not close a circle.
+    """Record that `successor` takes over from the partner on the date `on` (合併・承継).
+
+    Raises DomainError, and ValidationError if the succession would form a cycle.
+    """
+    # Lock both in pk order, so that two opposite successions entered at once cannot form a cycle.
     both = Partner.objects.select_for_update().order_by("pk").in_bulk([partner.pk, successor.pk])
     partner, successor = both[partner.pk], both[successor.pk]
     rules.require(actor, "succeed_partner", partner)
@@ -41,7 +44,7 @@ def succeed_partner(partner: Partner, *, successor: Partner, on: date, reason: s
 
 @transaction.atomic
 def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> Partner:
-    """合併・承継の取消し. Raises DomainError."""
+    """Remove the partner's successor, undoing a merger or succession (合併・承継の取消し). Raises DomainError."""
     partner = lock_and_authorize(partner, actor, "undo_partner_succession")
     if partner.successor is None:
         raise DomainError("この相手方には、合併・承継が登録されていません。")
@@ -55,9 +58,9 @@ def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> P
 
 @transaction.atomic
 def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Actor) -> Partner:
-    """名称の変更の取消し: the name before holds again, and the wrong one is no former name.
+    """Restore the partner's previous name (名称の変更の取消し). The undone name is not kept as a former name.
 
-    Raises StaleEdit, DomainError, ValidationError when another partner has taken the name since.
+    Raises StaleEdit, DomainError, and ValidationError if another partner has taken the name since.
     """
     lock_partner_names()
     partner = lock_and_authorize(partner, actor, "undo_partner_rename")
@@ -75,7 +78,7 @@ def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Acto
 
 
 def name_before(partner: Any) -> str:
-    """The last of its former names that the partner bore in this register; empty for none."""
+    """Return the most recent of the partner's former names that appears in its history, or "" if none does."""
     former = set(names_of(partner)) - {partner.name}
     borne = partner.history.filter(name__in=former).order_by("-history_id")
     return borne.values_list("name", flat=True).first() or ""

@@ -29,7 +29,10 @@ def _may_read(user: User, stored: StoredFile) -> bool:
 def attach_supervision_file(
     entry: SupervisionEntry, *, upload: Upload, actor: Actor, title: str = ""
 ) -> SupervisionFile:
-    """添付の追加; the same content again gives the first one back. Raises FileRefused, ValidationError."""
+    """Attach an upload to the supervision entry. If the same content is already attached, return that attachment.
+
+    Raises FileRefused, ValidationError.
+    """
     entry = lock_and_authorize(entry, actor, "attach_supervision_file")
     digest = sha256(upload.content).hexdigest()
     there: SupervisionFile | None = entry.files.filter(file__digest=digest, is_removed=False).first()
@@ -42,7 +45,10 @@ def attach_supervision_file(
 
 @transaction.atomic
 def remove_supervision_file(row: SupervisionFile, *, reason: str, actor: Actor) -> SupervisionFile:
-    """添付の削除: it stays in the trail. Raises DomainError, ReasonRequired."""
+    """Mark a supervision entry's attachment as removed. It stays in the audit trail.
+
+    Raises DomainError, ReasonRequired.
+    """
     rules.require(actor, "remove_supervision_file", row.entry)
     row = SupervisionFile.objects.select_for_update().get(pk=row.pk)
     if row.is_removed:
@@ -51,7 +57,7 @@ def remove_supervision_file(row: SupervisionFile, *, reason: str, actor: Actor) 
     return row.save_as(actor, action="remove_supervision_file", reason=reason)
 
 
-# Many come from contractors, so no browser opens one by itself.
+# Many of these files come from contractors, so they are never displayed inline in the browser.
 SUPERVISION_FILES = purposes.Purpose(
     PURPOSE, "監督の記録の添付", ATTACHMENTS, 20 * MEGABYTE, _may_read, shown=False, reach=Reach.INTERNAL
 )

@@ -1,4 +1,4 @@
-"""The page for an outsourcing's contract: its signing, or with `?stage=end` the return of the data."""
+"""The page for recording an outsourcing's signed contract or, with `?stage=end`, the return of its data."""
 
 from typing import Any
 
@@ -57,6 +57,9 @@ class RecordContractView(RecordFormView):
         return {"record": self.object, "names": self.names}
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[conflicts.Difference]:
-        """No differences: a field that somebody filled in meanwhile has left the form."""
+        """Add the edit conflict to the form as an error, and return no differences.
+
+        A field that somebody else filled in meanwhile is no longer on the form, so there is nothing to compare.
+        """
         conflicts.refuse(form, conflict)
         return []

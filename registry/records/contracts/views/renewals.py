@@ -1,4 +1,4 @@
-"""The pages of a 年度更新: the table of a department's contracts, and one batch with its steps."""
+"""Views for the yearly renewal (年度更新): a department's table of contracts, and a batch with its approval steps."""
 
 from typing import Any
 
@@ -37,7 +37,10 @@ _STEPS = ("request_renewal", "submit_renewal", "approve_renewal", "return_renewa
 
 
 class RenewContractsView(ServiceFormView):
-    """`?department=` names one of the user's departments, or one whose work it took over."""
+    """The renewal table of one department's contracts.
+
+    `?department=` selects one of the user's departments, or a department whose work it took over.
+    """
 
     form_class = RenewalForm
     form_takes = {"contracts": "shown", "batch": "batch", "today": "today"}
@@ -90,7 +93,10 @@ class RenewContractsView(ServiceFormView):
 
     @transaction.atomic
     def perform(self, form: Any) -> RenewalBatch:
-        """Nothing is saved unless the step that the button names succeeds too."""
+        """Save the table, then open a draft, request approval or approve, depending on the button pressed.
+
+        Nothing is saved unless that second step succeeds too.
+        """
         batch: RenewalBatch = super().perform(form)
         if form.opened:
             self.draft = renewals.draft_of(batch, form.opened)
@@ -123,7 +129,7 @@ class RenewContractsView(ServiceFormView):
 
 
 def view_renewalbatch(request: HttpRequest, pk: int) -> HttpResponse:
-    """年度更新: its contracts, and what became or would become of each."""
+    """Show a renewal batch (年度更新) with its contracts and the actual or expected outcome for each."""
     user: Any = request.user
     batch: Any = rules.find(BATCHES, user, "view_renewalbatch", pk=pk)
     lines, today = yearly_contracts.marked_lines(batch), timezone.localdate()
@@ -157,7 +163,9 @@ class ApproveRenewalView(PaperApprovalMixin, ActionView):
         return lines
 
     def get_shown_rows(self) -> list[Model]:
-        """The new sheets are copies of the lines' records, or their drafts."""
+        """Return the batch, its lines' records and linkages, and their drafts: the rows from which the new sheets are
+        made.
+        """
         sheets = [sheet for line in self.lines for sheet in (line.record, line.linkage) if sheet]
         drafts = [sheet for line in self.lines if line.draft for sheet in line.draft.proposal.records()]
         return [self.object, *sheets, *drafts]
@@ -166,7 +174,10 @@ class ApproveRenewalView(PaperApprovalMixin, ActionView):
         return {"version": yearly_contracts.version_of(self.object, self.lines)}
 
     def respond_stale(self, stale: StalePage) -> HttpResponse:
-        """Which contracts are left out, and what changes on their new sheets, is computed: the trail has neither."""
+        """Respond to a stale approval page, also listing changes in the excluded contracts and in the new sheets.
+
+        Both are computed, so the audit trail does not contain them.
+        """
         seen = {part.partition(".")[0]: part for part in self.request.POST.get("version", "").split("-")[1:]}
         coming, found = yearly_contracts.changes_of(self.lines, self.today), []
         for line in self.lines:
@@ -216,7 +227,7 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
 
     @cached_property
     def line(self) -> RenewalLine | None:
-        """`?line=` names the one contract whose renewal is undone."""
+        """The line selected by `?line=`, whose renewal alone is undone. None means the whole batch."""
         asked = self.request.GET.get("line")
         return None if asked is None else get_object_or_404(self.object.lines, pk=parse_pk(asked) or 0)
 
@@ -228,7 +239,10 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
         )
 
     def get_scope(self) -> Scope:
-        """Changes and ends that the office has accepted stay; the others are withdrawn."""
+        """Return the rows that the undo affects: the batch and its renewed sheets.
+
+        Changes and ends that the office has accepted are not undone, and are passed as `near`.
+        """
         lines = [self.line] if self.line else self.object.lines.select_related("proposal", "record")
         renewed = [line for line in lines if line.choice == RenewalChoice.RENEW]
         sheets = OutsourcingVersion.objects.filter(

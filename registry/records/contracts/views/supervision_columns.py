@@ -1,4 +1,4 @@
-"""The columns of the list of outsourcings on 再委託 and 実地検査."""
+"""The outsourcing list's columns for subcontracting (再委託) and on-site inspections (実地検査)."""
 
 from datetime import date
 from functools import cache, partial
@@ -14,16 +14,20 @@ from registry.records.contracts.inspections import INSPECTED, InspectionDays
 from registry.records.models import OutsourcingVersion
 from registry.records.sheets.regimes import is_under_act
 
-# A sheet has no box for なし, so no row is no answer.
+# The sheet has no checkbox for "none", so an empty list means unanswered (NULL) rather than False.
 _SUBCONTRACTED = Case(When(~Q(subcontracts=[]), then=True))
 
 
 def supervision_columns(user: User, day: date) -> list[Column]:
-    """Every department sees the record, but not its supervision: those cells are empty in the others' rows."""
+    """Return the outsourcing list's columns for subcontracting and, if the user may see them, inspections.
+
+    Every department sees a record, but not its supervision, so the inspection cells are empty in other departments'
+    rows.
+    """
     days = cache(partial(InspectionDays, day))
 
     def in_sight(value: Any) -> Any:
-        value = Case(When(valid_from__lte=day, then=value))  # a coming version may be another company's
+        value = Case(When(valid_from__lte=day, then=value))  # a future version may be another company's
         if rules.may_on_all(user, "supervision"):
             return value
         seen = rules.permitted(OutsourcingVersion.objects.filter(pk=OuterRef("pk")), user, "supervision")

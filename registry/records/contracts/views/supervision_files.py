@@ -1,4 +1,4 @@
-"""The pages that attach a file to a supervision entry and take one off."""
+"""Views that add and remove a supervision entry's attachments."""
 
 from typing import Any
 

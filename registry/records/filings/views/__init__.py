@@ -1,1 +1,1 @@
-"""The pages of one cell's question. 回答の確認 itself is served by the steps in records.proposals.views.reviews."""
+"""Views for editing one cell of a sheet. The answer review page (回答の確認) is in `proposals.views.reviews`."""

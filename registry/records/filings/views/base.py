@@ -1,4 +1,4 @@
-"""What the pages of a cell's question share."""
+"""The base view and URL helpers for the pages that edit one cell of a sheet."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -24,7 +24,10 @@ from registry.records.sheets.stale import in_words_of
 
 
 def filing_url(user: User, proposal: Proposal) -> str:
-    """Return 回答の確認 of a draft that `user` may edit. A head reads a clerk's draft there too."""
+    """Return the URL of the answer review page (回答の確認) for a draft that `user` may edit.
+
+    A department head reads a clerk's draft on that page too.
+    """
     route = "request_approval" if rules.may_on(user, "request_approval", proposal) else "submit_proposal"
     return reverse(route, args=[proposal.pk])
 
@@ -35,7 +38,7 @@ def cell_url(user: User, proposal: Proposal, number: int, cell: str) -> str:
 
 
 class RecordCellView(CellView[RecordVersion]):
-    """The question of one cell of a record."""
+    """Base view for the form that edits one cell of a record."""
 
     template_name = "records/filings/question.html"
     context_object_name = "record"
@@ -52,14 +55,19 @@ class RecordCellView(CellView[RecordVersion]):
                 conflicts.refuse(form, stale)
 
     def url_after_saving(self, draft: RecordVersion, records: list[RecordVersion]) -> str:
-        """Return the saved cell, or the other sheet's items where the clerk has said that they change too."""
+        """Return the URL of the saved cell, or of the paired sheet's data items if the clerk said that
+        they change too.
+        """
         pair = self.question.pair
         if pair.is_wanted and pair.is_about_items and (other := paired_among(draft, records)):
             return question_url(other, cell="items")
         return cell_url(self.user, draft.proposal, records.index(draft) + 1, self.question.topic.cell)
 
     def succeed(self, result: object) -> HttpResponse:
-        """Stay at the top where the page says more than "saved", since the cell would scroll that out of view."""
+        """Redirect to the saved cell, or to the top of its page if there are messages besides "saved".
+
+        Scrolling to the cell would move those messages out of view.
+        """
         url = self.finish(result)
         has_warnings = len(messages.get_messages(self.request)) > 1
         return htmx_redirect(self.request, url.partition("#")[0] if has_warnings else url)

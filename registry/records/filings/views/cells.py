@@ -1,4 +1,4 @@
-"""A draft's sheet: the way to it, its buttons, the page of one cell, and the reply to a comment."""
+"""Views for a draft's sheet: open or remove it, discard unsaved text, edit one cell, and reply to a comment."""
 
 from typing import cast
 
@@ -57,13 +57,15 @@ def remove_record(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpRe
 
 
 class AnswerCellView(RecordCellView):
-    """Asks what the query names about a draft, and leads back to its cell."""
+    """The form for the draft's cell or question that the URL query selects. Saving returns to that cell."""
 
     request: SignedInRequest
     service = services.answer_cell
 
     def dispatch(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
-        """Give back what was entered if the proposal has been handed on meanwhile."""
+        """Handle the request. If a POST is denied because the proposal has moved on, show the user what
+        they entered.
+        """
         try:
             return super().dispatch(request, *args, **kwargs)
         except rules.NotPermitted as refusal:
@@ -127,7 +129,7 @@ class AnswerCellView(RecordCellView):
 
 
 class ReplyOnProposalView(DraftFormView, ReplyView):
-    """To the comment `?comment=`."""
+    """The form for replying to the proposal's review comment selected by `?comment=`."""
 
     object: Proposal
     queryset = PROPOSALS

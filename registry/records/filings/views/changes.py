@@ -1,4 +1,6 @@
-"""A 変更 starts on the accepted sheet: choose a cell, then give its answer, the day and the reason."""
+"""The view that starts a change (変更) on an accepted sheet: choose a cell, then enter its value, a date
+and a reason.
+"""
 
 import builtins
 from datetime import date
@@ -27,7 +29,7 @@ from registry.records.sheets.kinds import kind_of
 
 
 class ReviseRecordView(RecordFormView, RecordCellView, ChangeView[RecordVersion]):
-    """`?continuing` opens the period."""
+    """The page that starts a change to an accepted record. `?continuing` opens its end date, to extend the record."""
 
     object: RecordVersion
     question: ChangeForm
@@ -45,7 +47,10 @@ class ReviseRecordView(RecordFormView, RecordCellView, ChangeView[RecordVersion]
 
     @property
     def known_day(self) -> date | None:
-        """A record goes on from its end, and one that has not begun is changed from its first day."""
+        """The default effective date of the change, or None if there is no obvious one.
+
+        An extension starts the day after the record ends. A record that has not begun is changed from its first day.
+        """
         record = self.object
         if "continuing" in self.request.GET:
             return record.valid_to
@@ -53,7 +58,7 @@ class ReviseRecordView(RecordFormView, RecordCellView, ChangeView[RecordVersion]
 
     @cached_property
     def refusal(self) -> DomainError | None:
-        """Return why no change can begin on this version, if there is a reason."""
+        """The error that explains why no change can start from this version, or None if one can."""
         try:
             amending.require_latest(self.object)
         except DomainError as refusal:
@@ -61,7 +66,7 @@ class ReviseRecordView(RecordFormView, RecordCellView, ChangeView[RecordVersion]
         return None
 
     def has_question(self) -> bool:
-        # A POST is refused by the service instead, so that what was entered stays.
+        # For a POST, let the service raise the error instead, so that the user's input is kept.
         return (self.request.method == "POST" or self.refusal is None) and self.topic is not None
 
     def get_question(self) -> ChangeForm:

@@ -1,4 +1,4 @@
-"""Completion (追加入力): a department fills in what a migrated record came without."""
+"""Completion (追加入力): a department fills in the fields that were empty when a record was migrated."""
 
 from collections.abc import Collection, Mapping
 from datetime import date
@@ -40,32 +40,34 @@ NOTHING_FILLED_IN = "入力された項目がありません。"
 
 
 def missing_fields(record: RecordVersion) -> list[str]:
-    """The fields that a new record must have and this one lacks, in the order of the paper."""
+    """Return the names of the required fields that are blank on the record, in the sheet's order."""
     kind = kind_of(record)
     return [name for name in kind.editable if name in kind.required and _is_blank(record, name)]
 
 
 def missing_labels(record: RecordVersion) -> list[str]:
-    """The same, as the form calls them."""
+    """Return the form labels of the required fields that are blank on the record."""
     return [kind_of(record).label_of(name) for name in missing_fields(record)]
 
 
 def open_fields(record: RecordVersion) -> list[str]:
-    """All fields that may still be filled in."""
+    """Return the names of the migrated record's blank fields that its department may still fill in."""
     names = [*kind_of(record).editable, *COUNCIL_FIELDS]
     return [name for name in names if name not in _FIXED and _is_blank(record, name)]
 
 
 def _is_blank(record: RecordVersion, name: str) -> bool:
-    return is_empty(record.serializable_value(name))  # of a relation its key, which costs no query
+    return is_empty(record.serializable_value(name))  # reads a relation's key, which needs no query
 
 
 def incomplete_proposals(actor: Actor, today: date) -> QuerySet:
-    """The proposals whose migrated record is not over, lacks a required field, and is for `actor` to complete."""
+    """Return the proposals whose migrated record has not ended, lacks a required field, and may be completed by
+    `actor`.
+    """
     return rules.permitted(_incomplete_proposals(today), actor, ACTION)
 
 
-@lru_cache(maxsize=2)  # every clerk's home asks, and building it takes longer than the answer
+@lru_cache(maxsize=2)  # every clerk's home page needs it, and building the query takes longer than running it
 def _incomplete_proposals(today: date) -> QuerySet:
     lacking = (Exists(_incomplete(kind, today).filter(proposal=OuterRef("pk"))) for kind in KINDS.values())
     return Proposal.objects.filter(reduce(or_, lacking), status=Status.MIGRATED)
@@ -78,13 +80,13 @@ def _incomplete(kind: RecordKind, today: date) -> QuerySet:
     )
     lacking = kind.model.objects.filter(reduce(or_, empty), valid_from__isnull=False, is_superseded=False).order_by()
     lasting: QuerySet = lacking.exclude(valid_to__lte=today)
-    if kind is OUTSOURCING:  # a renewal repeats the blanks
+    if kind is OUTSOURCING:  # a renewal copies the blanks, so any unfinished version counts
         return lacking.filter(Exists(lasting.filter(outsourcing=OuterRef("outsourcing"))))
     return lasting
 
 
 def records_by_proposal(proposals: list[Proposal]) -> list[RecordVersion]:
-    """The one record of each migrated proposal, in their order; one query a kind."""
+    """Return the single record of each migrated proposal, in the same order, with one query per kind."""
     by_pk = {proposal.pk: proposal for proposal in proposals}
     kinds = (kind.model.objects.select_related("transferred_to__parent") for kind in KINDS.values())
     found = {row.proposal_id: row for rows in kinds for row in rows.filter(proposal__in=by_pk)}
@@ -95,7 +97,7 @@ def records_by_proposal(proposals: list[Proposal]) -> list[RecordVersion]:
 
 @transaction.atomic
 def complete_record(record: RecordVersion, *, values: Mapping[str, Any], lock: int, actor: Actor) -> RecordVersion:
-    """Fill in empty fields of a migrated record, all or some; what it says already stays as it is.
+    """Fill in some or all of a migrated record's empty fields. Existing values are not changed.
 
     Raises StaleEdit, DomainError, ValidationError.
     """
@@ -125,7 +127,9 @@ def complete_record(record: RecordVersion, *, values: Mapping[str, Any], lock: i
 def carry_into_renewals(
     record: RecordVersion, names: Collection[str], before: Mapping[str, object], *, actor: Actor, reason: str
 ) -> None:
-    """Repeat a completion, or its undo, on the unchanged renewals that follow a migrated sheet."""
+    """Copy a migrated outsourcing's completed fields, or their undo, to the later versions that renewed
+    it unchanged.
+    """
     if not isinstance(record, OutsourcingVersion) or record.valid_to is None:
         return
     lines = RenewalLine.objects.filter(record__outsourcing=record.outsourcing_id, choice=RenewalChoice.RENEW)

@@ -1,12 +1,12 @@
-"""Migration (移行): the records of a former register come in at their old dates, without the approval procedure.
+"""Migration (移行): stores the records of a former register at their old dates, without the approval procedure.
 
-Each is the only record of a proposal of its own, which carries its department and its 登録年月日. A record is described
-by `values`: fields of its model, and
+Each record gets a proposal of its own, which stores its department and registration date (登録年月日).
+A record is described by `values`: the fields of its model, and
 
-    business, providing_business   a `ActivityReference`
-    department                     the department that keeps the record
-    start, end                     partial dates; a blank end means that it goes on
-    registered_on                  the day of the old registration; the start unless given
+    business, providing_business   an `ActivityReference`
+    department                     the department responsible for the record
+    start, end                     partial dates; a blank end means open-ended
+    registered_on                  the date of the old registration; defaults to the start
 """
 
 import re
@@ -44,18 +44,23 @@ Faults = dict[str, list[str]]
 
 
 def bare_consultation_number(text: str) -> str:
-    """「諮問第２１号」 as 21, for the sheet prints the words around it; any other text as it is."""
+    """Return the bare consultation number, such as "21" for 「諮問第２１号」, or any other text unchanged.
+
+    The sheet prints the surrounding words itself.
+    """
     found = re.fullmatch(r"(?:諮問)?第?([0-9][-0-9の]*)号?", "".join(unicodedata.normalize("NFKC", text).split()))
     return found[1] if found else text
 
 
 def other_side_field(kind: RecordKind) -> str:
-    """The name in `values` of whoever is on the other side."""
+    """Return the key in `values` for the record's other party: the partner, or the providing activity."""
     return "providing_business" if kind is OUT_OF_PURPOSE else "partner_name"
 
 
 def values_of(record: Any) -> dict[str, Any]:
-    """The `values` of a stored record that are no fields of its own."""
+    """Return the entries of a stored record's `values` that are not model fields: activities, start, end and
+    registration date.
+    """
     start, end = paper_period(record)
     if record.valid_to not in (None, kind_of(record).period(record)[1]):
         end = PartialDate.of(record.last_day)  # a change or an end has cut it short
@@ -73,7 +78,7 @@ def values_of(record: Any) -> dict[str, Any]:
 
 
 def build(kind: RecordKind, values: Mapping[str, Any], *, token: uuid.UUID, today: date) -> Any:
-    """An unsaved migrated record with its proposal and identity."""
+    """Build an unsaved migrated record from `values`, with its proposal and identity row."""
     proposal = Proposal(status=Status.MIGRATED, migrated_on=today, token=token)
     identity = {kind.identity: kind.identity_model(token=token)}
     record = kind.model(proposal=proposal, position=1, status=Status.MIGRATED, route=Route.MIGRATION, **identity)
@@ -82,7 +87,7 @@ def build(kind: RecordKind, values: Mapping[str, Any], *, token: uuid.UUID, toda
 
 
 def assign(record: Any, values: Mapping[str, Any]) -> None:
-    """Set `values` in a migrated record and its proposal, and what follows from them; no query."""
+    """Set `values`, and the fields derived from them, on a migrated record and its proposal. Runs no query."""
     rest, proposal, kind = dict(values), record.proposal, kind_of(record)
     if business := rest.pop("business", None):
         record.activity_id = business.activity_id
@@ -118,7 +123,7 @@ def _title(record: Any) -> str:
 
 
 def faults_of(record: Any, today: date) -> Faults:
-    """Name in `values` → what keeps a migrated record from being stored; no query."""
+    """Validate a migrated record and return its error messages by key in `values`. Runs no query."""
     faults = _missing_essentials(record) | _date_faults(record, today)
     try:
         # An empty field has nothing to check, and checking the rest is half of an import's time.
@@ -170,16 +175,19 @@ def _date_faults(record: Any, today: date) -> Faults:
 
 
 def require_essentials(record: Any) -> None:
-    """Raise ValidationError unless a migrated record, which may be incomplete, has what every one needs."""
+    """Raise ValidationError if a migrated record lacks an essential value or has invalid dates.
+
+    Other fields may be empty.
+    """
     if faults := _missing_essentials(record) | _date_faults(record, timezone.localdate()):
         raise ValidationError([message for messages in faults.values() for message in messages])
 
 
 @transaction.atomic
 def save_records(records: Sequence[Any], partners: PartnerBook, *, actor: Actor, action: str, reason: str = "") -> None:
-    """Write migrated records of one kind that have no fault, new and stored ones, with the partners that they name.
+    """Save valid migrated records of one kind, both new and stored, and create the new partners that they name.
 
-    The caller has checked the permission. The number of queries grows with batches, not with records.
+    The caller must check the permission. The number of queries grows with batches, not with records.
     """
     if not records:
         return
@@ -200,7 +208,7 @@ def save_records(records: Sequence[Any], partners: PartnerBook, *, actor: Actor,
 
 
 def _link_partners(records: Sequence[Any], partners: PartnerBook) -> list[Partner]:
-    """Give each record its partner, and return those that are not saved yet."""
+    """Set each record's partner from its partner name, and return the partners that are not saved yet."""
     unsaved: dict[uuid.UUID, Partner] = {}
     for record in records:
         if record.partner_is_open or not (partners.find(record.partner_name) or names_one_body(record.partner_name)):
@@ -214,7 +222,9 @@ def _link_partners(records: Sequence[Any], partners: PartnerBook) -> list[Partne
 
 
 def _link_criteria(records: Sequence[Any], kind: RecordKind) -> None:
-    """One query for each 類型 and 適用日 that occur."""
+    """Set each record's pre-approval criterion, with one query per distinct criterion (類型) and application date
+    (適用日).
+    """
     found: dict[tuple[Any, ...], Any] = {}
     for record in records:
         key = record.criterion_article, record.criterion_type, record.applied_on.start
@@ -226,9 +236,9 @@ def _link_criteria(records: Sequence[Any], kind: RecordKind) -> None:
 
 @transaction.atomic
 def migrate_record(*, kind: RecordKind, values: Mapping[str, Any], actor: Actor) -> Any:
-    """Register one record of the former register.
+    """Validate and save one record from the former register.
 
-    Raises DomainError, and ValidationError by the names in `values`.
+    Raises DomainError, and ValidationError keyed by the names in `values`.
     """
     rules.require_action(actor, ACTION)
     today = timezone.localdate()

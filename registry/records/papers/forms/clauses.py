@@ -1,4 +1,4 @@
-"""The form that attaches the 特記事項."""
+"""The form for attaching a contract's privacy clauses (特記事項)."""
 
 from typing import Any
 
@@ -8,7 +8,7 @@ from registry.records.papers.attaching import PURPOSE
 
 
 class ClausesForm(StepForm):
-    """特記事項の添付."""
+    """The form for uploading a contract's privacy clauses (特記事項)."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -7,12 +7,12 @@ from registry.records.models import Proposal
 
 
 class RequestPaperForm(StepForm):
-    """資料の提出依頼."""
+    """The form for asking a department to submit a paper by a due date (資料の提出依頼)."""
 
     due_on = date_field("提出期限")
     text = textarea_field("依頼の内容", rows=4, required=False)
 
     @staticmethod
     def of(proposal: Proposal) -> dict[str, Any]:
-        """The open request, if there is one."""
+        """Return the form's initial values from the proposal's open request for a paper, if it has one."""
         return {"due_on": proposal.paper_due_on, "text": proposal.paper_request}

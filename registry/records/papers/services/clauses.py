@@ -1,4 +1,4 @@
-"""Attaching the 特記事項 to a draft, from one of its sheets."""
+"""Services that attach and remove a draft's privacy clauses (特記事項), starting from one of its sheets."""
 
 from django.db import transaction
 
@@ -13,7 +13,10 @@ from registry.records.proposals.services.locks import locked_record
 
 @transaction.atomic
 def attach_clauses(record: RecordVersion, *, upload: Upload, actor: Actor) -> Attachment:
-    """The file takes the place of an earlier one, which stays in the trail. Raises FileRefused."""
+    """Attach the upload to the record's proposal as its privacy clauses (特記事項).
+
+    It replaces an earlier file, which stays in the audit trail. Raises FileRefused.
+    """
     attachment = _attachment(record, "attach_clauses", actor)
     file = store(upload.name, upload.content, actor=actor, purpose=PURPOSE)
     return attachment.store_as(actor, action="attach_clauses", file=file, lock=attachment.lock + 1)
@@ -21,7 +24,7 @@ def attach_clauses(record: RecordVersion, *, upload: Upload, actor: Actor) -> At
 
 @transaction.atomic
 def remove_clauses(record: RecordVersion, *, actor: Actor) -> None:
-    """The attachment loses its content; a paper that lists it keeps its line."""
+    """Clear the file and text of the proposal's clauses attachment (特記事項). A paper that lists it keeps its line."""
     attachment = _attachment(record, "remove_clauses", actor)
     if attachment.file_id or attachment.text:
         attachment.store_as(actor, action="remove_clauses", file=None, text="", lock=attachment.lock + 1)

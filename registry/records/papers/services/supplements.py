@@ -1,4 +1,4 @@
-"""Papers after the acceptance (受理後の資料): the secretariat requests one from the department, or adds it."""
+"""Services for papers added to an accepted proposal (受理後の資料), which the secretariat requests or adds itself."""
 
 from datetime import date
 from uuid import uuid4
@@ -24,14 +24,17 @@ from registry.records.proposals.services.telling import tell_department
 
 
 class DueInThePast(DomainError):
-    """A request whose deadline has passed already."""
+    """Raised when the due date given for a paper request is in the past."""
 
     default_message = "提出期限は、本日以降の日にしてください。"
 
 
 @transaction.atomic
 def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str = "") -> Proposal:
-    """Request a paper; until it submits, the department may add and edit supplements. Raises DueInThePast."""
+    """Ask the proposal's department to submit a paper by `due_on`.
+
+    Until it submits, the department may add and edit supplementary papers. Raises DueInThePast.
+    """
     proposal = lock_and_authorize(proposal, actor, "request_paper")
     if due_on < timezone.localdate():
         raise DueInThePast
@@ -44,7 +47,7 @@ def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str =
 
 @transaction.atomic
 def cancel_paper_request(proposal: Proposal, *, actor: Actor) -> Proposal:
-    """End the request without a submission; what the department has written stays."""
+    """Cancel the proposal's open paper request and notify the department. Papers already written are kept."""
     proposal = lock_and_authorize(proposal, actor, "cancel_paper_request")
     if proposal.paper_due_on is not None:
         proposal.store_as(actor, action="cancel_paper_request", paper_due_on=None, paper_request="")
@@ -62,7 +65,10 @@ def supplement_paper(proposal: Proposal, *, layout: SheetLayout, actor: Actor, c
 
 @transaction.atomic
 def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
-    """Answer the request and notify the secretariat. Raises DomainError."""
+    """Submit the proposal's supplementary papers, close the paper request and notify the secretariat.
+
+    Raises DomainError if there is no such paper or one is unfinished.
+    """
     proposal, today = lock_and_authorize(proposal, actor, "submit_papers"), timezone.localdate()
     papers = list(proposal.papers.in_use().filter(is_supplement=True))
     if not papers:

@@ -1,4 +1,4 @@
-"""特記事項の添付: reached from a sheet's editor, and back to it."""
+"""Views that attach and remove a contract's special clauses (特記事項), then return to the record's editor."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Pages for papers after the acceptance: request, add, submit."""
+"""Views for requesting, adding and submitting papers after a proposal has been accepted."""
 
 from nerima_core.web.service_views import ActionView
 from registry.records.papers.forms.supplements import RequestPaperForm
@@ -17,7 +17,7 @@ class RequestPaperView(ProposalFormView):
     error_fields = {services.DueInThePast: "due_on"}
 
     def get_initial(self) -> dict[str, object]:
-        """A new request proposes the deadline of the meeting that has the proposal on its agenda."""
+        """Default the due date to the next paper deadline among the meetings that have the proposal on their agenda."""
         initial = super().get_initial()
         if initial["due_on"] is None:
             items = self.object.agenda_items.filter(is_removed=False, meeting__papers_due_on__gte=self.today)

@@ -1,8 +1,8 @@
-"""How proposals and records go with a business that is transferred.
+"""Moves proposals and records along with an activity that is transferred (移管) to another department.
 
-An open proposal of that business alone is filed under the new department. For all other rows, in whatever state,
-`registry.transfers.responsible_departments` computes who answers, and `_follow` stores that answer; what they print
-stays.
+An open proposal that concerns only that activity is refiled under the new department. For all other rows, in any state,
+`registry.activities.transfers.responsible_departments` computes the responsible department and `_follow` stores it.
+Their printed values do not change.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -33,23 +33,29 @@ from registry.records.models.renewals import OPEN, BatchStatus
 from registry.records.sheets.kinds import KINDS
 from registry.records.states import UNDECIDED, Status
 
-# Nobody outside the department has seen the sheets yet, so their words may change.
+# In these states nobody outside the department has seen the records, so their printed text may change.
 _IN_THE_DEPARTMENT = (Status.DRAFT, Status.AWAITING_HEAD)
-# What the part of a 年度更新 that goes to a half keeps of the whole.
+# The fields that a renewal batch (年度更新) passes on to the part of it that moves to a successor after a split.
 _KEPT = ("fiscal_year", "status", "written_by_id", "return_reason", "late_reason")
 
 
 def follow_transfer(
     transfer: ActivityTransfer, heirs: Mapping[int, int], write: WriteContext, **kwargs: object
 ) -> list[Proposal | RecordVersion]:
-    """Receives `activity_moved`."""
+    """Handle `activity_moved`: update the responsible department of the activity's proposals and records.
+
+    Return the rows whose responsible department was updated.
+    """
     if transfer.is_undone:
         _give_back(transfer, write)
     return list(_follow(transfer.activity_id, heirs, write))
 
 
 def follow_split(activity: int, heirs: Mapping[int, int], write: WriteContext, **kwargs: object) -> None:
-    """Receives `activity_split`. Its lines of an open 年度更新 go into one of the half's, in the same state."""
+    """Handle `activity_split`: assign the activity's proposals and records to the split department's successor.
+
+    The activity's lines in an open renewal batch (年度更新) move to a batch of that successor with the same status.
+    """
     list(_follow(activity, heirs, write))
     batches = RenewalBatch.objects.filter(status__in=OPEN)
     for batch in batches.filter(department__in=heirs).exclude(department__valid_to=None).select_for_update(of=["self"]):
@@ -67,9 +73,9 @@ def follow_split(activity: int, heirs: Mapping[int, int], write: WriteContext, *
 
 
 def follow_link(record: RecordVersion, actor: Actor) -> None:
-    """A sheet that a split left to both halves goes to the one that has the business that it now names.
+    """Assign a record of a split department to the successor that has the record's newly linked activity.
 
-    Not from under the hands of the other half, who may have mistyped the number: then it goes at night.
+    If the actor belongs to the other successor, who may have mistyped the number, the move is left to the nightly job.
     """
     if record.activity_id and (owner := record.owner).valid_to:
         half = split_heirs(record.activity_id).get(owner.pk)
@@ -80,7 +86,10 @@ def follow_link(record: RecordVersion, actor: Actor) -> None:
 
 @transaction.atomic
 def follow_past_transfers(*, actor: Actor, activities: Collection[int] | None = None) -> None:
-    """For rows that no transfer has seen: migrated ones, and those of earlier releases. None: of all businesses."""
+    """Apply completed activity transfers to rows that missed them: migrated rows and those from earlier releases.
+
+    `activities=None` means all transferred activities.
+    """
     moved = set(ActivityTransfer.objects.completed().values_list("activity", flat=True))
     write = WriteContext(actor, "complete_activity_transfer", "移管した業務の所管課に合わせるため")
     for activity in sorted(moved if activities is None else moved.intersection(activities)):
@@ -88,8 +97,9 @@ def follow_past_transfers(*, actor: Actor, activities: Collection[int] | None = 
 
 
 def _follow(activity: int, heirs: Mapping[int, int], write: WriteContext) -> Iterator[Proposal | RecordVersion]:
-    """Yields the rows that were not yet where `heirs` says."""
-    for proposal in _naming(activity):  # first, because one that is open again is filed anew
+    """Store the responsible departments from `heirs` on the activity's proposals and records, yielding changed rows."""
+    # Proposals come first, because a reopened one is refiled under the new department.
+    for proposal in _naming(activity):
         if activity in (named := {record.activity_id for record in proposal.records(_activity_only)}):
             heir = heirs.get(proposal.department_id) if len(named) == 1 else _common_half(proposal, named)
             yield from _store(proposal, "transferred_to_id", heir, write)
@@ -97,25 +107,31 @@ def _follow(activity: int, heirs: Mapping[int, int], write: WriteContext) -> Ite
         sheets = kind.model.objects.filter(activity=activity).select_related("proposal")
         for record in sheets.select_for_update(of=("self",)).order_by("pk"):
             yield from _store(record, "transferred_to_id", heirs.get(record.proposal.department_id), write)
-    # A draft may name a coming provider on purpose; the transfer itself has moved the drafts of its day.
+    # Skip drafts: one may name a future provider on purpose, and the transfer has already moved the drafts of its day.
     for use in _uses(activity, heirs.keys()).exclude(status__in=_IN_THE_DEPARTMENT):
         yield from _store(use, "providing_department_id", heirs[use.providing_department_id], write)
 
 
 def _activity_only(sheets: QuerySet) -> QuerySet:
-    """A proposal is read once for each of its activities, and whole sheets are wide."""
+    """Restrict the records' QuerySet to the columns needed to read their activity.
+
+    A proposal is loaded once for each of its activities, and whole records are wide.
+    """
     return sheets.select_related(None).select_related("replaces").only("activity", "position", "replaces__proposal")
 
 
 def _common_half(proposal: Proposal, activities: set[int | None]) -> int | None:
-    """After a split, the half that has all of its activities."""
+    """Return the pk of the split department's successor that has all of `activities`, or None if no single one has."""
     heirs = split_heirs_of_each([one for one in activities if one is not None])
     halves = {one.get(proposal.department_id) for one in heirs.values()}
     return halves.pop() if len(halves) == 1 else None
 
 
 def _give_back(transfer: ActivityTransfer, write: WriteContext) -> None:
-    """What has come to the new department since the transfer was entered, and is in no undo log."""
+    """Return to the source department the proposals and uses that reached the target after the transfer was entered.
+
+    The transfer's undo log does not cover these rows.
+    """
     activity, takers = transfer.activity_id, with_successors(transfer.target)
     entered = transfer.entered_at
     givers = line_of(transfer.source, timezone.localdate())
@@ -128,19 +144,19 @@ def _give_back(transfer: ActivityTransfer, write: WriteContext) -> None:
 
 
 def _naming(activity: int) -> QuerySet[Proposal]:
-    """Locked: the proposals in any state that have or had a sheet of the business."""
+    """Return a locking QuerySet of the proposals, in any state, that have or had a record of the activity."""
     sheets = (kind.model.objects.filter(activity=activity).values("proposal") for kind in KINDS.values())
     return Proposal.objects.filter(reduce(or_, (Q(pk__in=rows) for rows in sheets))).select_for_update().order_by("pk")
 
 
 def _uses(activity: int, departments: Collection[int]) -> QuerySet:
-    """Locked: the uses in any state of the business's information that `departments` provide."""
+    """Return a locking QuerySet of the out-of-purpose uses, in any state, of the activity's data from `departments`."""
     rows = OutOfPurposeUseVersion.objects.filter(providing_activity=activity, providing_department__in=departments)
     return rows.select_for_update().order_by("pk")
 
 
 def _store(row: Any, column: str, value: int | None, write: WriteContext) -> list[Any]:
-    """The row, if it had to be written."""
+    """Set `column` to `value` and save the row if that changes it. Return `[row]` if it was saved, otherwise `[]`."""
     if getattr(row, column) == value:
         return []
     setattr(row, column, value)
@@ -148,19 +164,23 @@ def _store(row: Any, column: str, value: int | None, write: WriteContext) -> lis
 
 
 def proposals_of(activity: int, departments: Collection[int], on: date) -> QuerySet:
-    """The open proposals with a sheet of the business."""
+    """Return the departments' undecided proposals that have a record of the activity."""
     sheets = (kind.model.objects.filter(activity=activity).exclude(status=Status.WITHDRAWN) for kind in KINDS.values())
     has_sheet = reduce(or_, (Q(pk__in=rows.values("proposal")) for rows in sheets))
     return Proposal.objects.filter(has_sheet, department__in=departments, status__in=UNDECIDED).order_by("pk")
 
 
 def carries_another(proposal: Proposal, activity: int, departments: Collection[int], on: date) -> bool:
-    """Whether it has a sheet of another business, too."""
+    """Return whether the proposal has a record of an activity other than `activity`."""
     return any(record.activity_id != activity for record in proposal.records())
 
 
 def move_proposal(proposal: Proposal, transferring: Transferring) -> None:
-    """It goes on in the state that it has."""
+    """Move the proposal to the transfer's target department, keeping its status.
+
+    If it has not been submitted to the office yet, also update the department and the responsible person on its
+    records.
+    """
     target = transferring.target
     transferring.change(proposal, department_id=target.pk)
     for record in proposal.records():
@@ -170,26 +190,29 @@ def move_proposal(proposal: Proposal, transferring: Transferring) -> None:
 
 
 def records_of(model: Any, activity: int, departments: Collection[int], on: date) -> QuerySet:
-    """The departments' records of the business that are in force on `on` or later, or may yet be."""
+    """Return the departments' records of the activity that are in force on or after `on`, or are still undecided."""
     rows = model.objects.alias(holder=Coalesce("transferred_to", "proposal__department"))
     rows = rows.filter(_lasting(on), activity=activity, holder__in=departments, ends_on=None)
     return rows.select_related("proposal").order_by("pk")
 
 
 def move_record(record: RecordVersion, transferring: Transferring) -> None:
-    """A record that returns to the department that filed it needs no mark."""
+    """Set the record's `transferred_to` to the transfer's target, or clear it if the target filed the record."""
     target = transferring.target.pk
     transferring.change(record, transferred_to_id=None if record.proposal.department_id == target else target)
 
 
 def uses_provided_by(activity: int, departments: Collection[int], on: date) -> QuerySet:
-    """The uses of the business's information that are in force on `on` or later, or may yet be."""
+    """Return the out-of-purpose uses of the activity's data that `departments` provide.
+
+    Only uses that are in force on or after `on`, or are still undecided, are included.
+    """
     rows = OutOfPurposeUseVersion.objects.filter(providing_activity=activity, providing_department__in=departments)
     return rows.filter(_lasting(on)).order_by("pk")
 
 
 def move_provision(use: OutOfPurposeUseVersion, transferring: Transferring) -> None:
-    """The new department answers as the provider; a sheet that has left its department keeps the printed name."""
+    """Make the transfer's target the use's providing department. A submitted record keeps its printed provider name."""
     target = transferring.target
     is_open = use.status in _IN_THE_DEPARTMENT and not use.is_end
     name = {"providing_department_name": target.sheet_name} if is_open else {}
@@ -197,19 +220,22 @@ def move_provision(use: OutOfPurposeUseVersion, transferring: Transferring) -> N
 
 
 def inquiries_about(activity: int, departments: Collection[int], on: date) -> QuerySet:
-    """The 照会 with the provider in proposals that use the business's information; a closed one may be reopened."""
+    """Return the inquiries (照会) with `departments` as provider in proposals that use the activity's data.
+
+    Closed inquiries are included, because they may be reopened.
+    """
     uses = OutOfPurposeUseVersion.objects.filter(providing_activity=activity)
     return Inquiry.objects.filter(provider__in=departments, proposal__in=uses.values("proposal")).order_by("pk")
 
 
 def provides_another(inquiry: Inquiry, activity: int, departments: Collection[int], on: date) -> bool:
-    """Whether the department still provides for another sheet of the proposal."""
+    """Return whether `departments` also provide another activity's data for a record of the inquiry's proposal."""
     uses = OutOfPurposeUseVersion.objects.filter(proposal=inquiry.proposal_id, providing_department__in=departments)
     return bool(uses.exclude(providing_activity=activity).exclude(status=Status.WITHDRAWN).exists())
 
 
 def move_inquiry(inquiry: Inquiry, transferring: Transferring) -> None:
-    """The new provider continues the thread."""
+    """Reassign the inquiry's provider to the transfer's target department, which continues the thread."""
     transferring.change(inquiry, provider_id=transferring.target.pk)
 
 

@@ -1,4 +1,6 @@
-"""What undoing a business's registration or 廃止 does to proposals and records (`undo_effects`)."""
+"""The effects on proposals and records of undoing an activity's registration or abolition (廃止); see
+`undo_effects`.
+"""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -29,14 +31,18 @@ _BEFORE_THE_COUNCIL = (Status.SCHEDULED, Status.DECIDED, Status.REPORTED, Status
 
 
 def register_effects() -> None:
-    """Called once, while the application starts."""
+    """Register how undoing an activity's registration or abolition affects records. Called once at startup."""
     undo_effects.register(ACTIVITIES.undo_registration, _of_registration)
     undo_effects.register(ACTIVITIES.undo_abolition, _of_abolition)
     later_writes.ROUTE_PREFIXES.update({kind.model: kind for kind in KINDS.values()})
 
 
 def _of_registration(version: ActivityVersion) -> Iterator[Effect]:
-    """Sheets that waited for the registration wait again; any other that names the business stands on it."""
+    """Yield the effects on records of undoing this activity registration.
+
+    Undoing a renaming notifies the departments. Undoing the first registration unlinks the records that had waited for
+    it, and is blocked by any other record that names the activity.
+    """
     if is_renaming(version):
         text = f"業務「{version.replaces}」の「{version}」への名称の変更が取り消されました。"
         yield Effect(
@@ -65,7 +71,10 @@ def _of_registration(version: ActivityVersion) -> Iterator[Effect]:
 
 
 def _before_link(sheet: Any, activity: int) -> Any:
-    """The sheet's history row before it was linked to the business; None if it was not, or has taken effect since."""
+    """Return the record's history row from just before it was linked to the activity.
+
+    Return None if it was not linked by a separate step, or has taken effect since.
+    """
     for before, after in reversed(list(pairwise(sheet.history.order_by("history_id")))):
         if before.activity_id is None and after.activity_id == activity == sheet.activity_id:
             was_linked = after.action in ("link_activity", "correct_record") and after.valid_from == sheet.valid_from
@@ -78,7 +87,7 @@ def _unlink(sheet: RecordVersion, number: str, write: WriteContext) -> None:
     if sheet.valid_from is not None:
         write = WriteContext(
             write.actor, "correct_record", write.reason
-        )  # the link stands in the 正誤表, and so must this
+        )  # The link is listed in the errata (正誤表), so its removal must be too.
     validate_and_save(sheet, write, activity=None, activity_number=number, lock=sheet.lock + 1)
 
 
@@ -100,7 +109,10 @@ def _of_abolition(last: ActivityVersion) -> Iterator[Effect]:
 
 
 def _bulk_ends(last: Any) -> list[Proposal]:
-    """The proposals of `end_activity_records` but those that had ended their records before the 廃止 was thought of."""
+    """Return the proposals that `end_activity_records` created for this activity's abolition (廃止).
+
+    Proposals that had already ended their records before the abolition was entered are left out.
+    """
     entered = last.history.filter(action="abolish_activity").order_by("history_id").last()
     since = timezone.localdate(entered.history_date) if entered else date.max
     found = set()

@@ -1,4 +1,4 @@
-"""A proposal's new business: its 業務登録 is started from the proposal, and its sheets are linked to it."""
+"""Services that start an activity registration (業務登録) from a proposal and link the proposal's records to it."""
 
 from contextlib import suppress
 from typing import Any
@@ -31,7 +31,7 @@ ACTION = "link_activity"
 def start_registration(
     proposal: Proposal, *, department: Department, values: dict[str, Any], actor: Actor
 ) -> ActivityVersion:
-    """Draft a 業務登録, and remember that it is this proposal's."""
+    """Create a draft activity registration (業務登録) and store it as the proposal's `new_activity`."""
     proposal = lock_and_authorize(proposal, actor, "start_registration")
     version = create_activity(department=department, values=values, actor=actor)
     proposal.new_activity = version.activity
@@ -41,9 +41,10 @@ def start_registration(
 
 @transaction.atomic
 def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor) -> Proposal:
-    """Confirm a candidate for a group of `unlinked`; `sheet` is the group's `sheet_key`, `activity` a primary key.
+    """Link a group of the proposal's unlinked records to the chosen registered activity.
 
-    Raises DomainError, and what `correct_record` raises.
+    `sheet` is the `sheet_key` of a group from `unlinked`, and `activity` is a primary key. Raises DomainError, and
+    whatever `correct_record` raises.
     """
     proposal = lock_and_authorize(proposal, actor, ACTION)
     for group in unlinked(proposal, proposal.records(), actor):
@@ -58,24 +59,27 @@ def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor
 
 
 def sheet_key(group: Unlinked) -> str:
-    """Names the group's first sheet as it was saved, so that a click on an outdated page links nothing."""
+    """Return a key for the group's first record that includes its lock counter, so that a stale page links nothing."""
     sheet = group.sheets[0]
     return f"{kind_of(sheet).code}:{sheet.pk}:{sheet.lock}"
 
 
 def link_registered(version: ActivityVersion, actor: Actor, **kwargs: Any) -> None:
-    """Receives `activity_registered`: link the sheets of its name in the proposal from which it was started."""
+    """Handle `activity_registered`: link the same-named records in the proposal that started the registration."""
     for proposal in map(lock_proposal, Proposal.objects.filter(new_activity=version.activity_id)):
         for group in unlinked(proposal, proposal.records(), actor):
             if version in group.linkable and name_key(group.name) == name_key(version.name):
-                # A refusal must not undo the registration: the step stays open, and its button gives the reason.
+                # A failed link must not undo the registration. The step stays open, and its button shows the reason.
                 with suppress(DomainError, ValidationError), transaction.atomic():
                     rules.require(actor, ACTION, proposal)
                     _link(group, version, actor)
 
 
 def number_sheets(activity: Activity, write: WriteContext, **kwargs: Any) -> None:
-    """Receives `activity_numbered`: the number goes onto each of its sheets that has none. That is no 正誤."""
+    """Handle `activity_numbered`: write the number onto each of the activity's records that has none.
+
+    This does not count as a correction (正誤).
+    """
     boxes: list[tuple[Any, str, str]] = [(kind.model, "activity", "activity_number") for kind in KINDS.values()]
     boxes.append((OutOfPurposeUseVersion, "providing_activity", "providing_number"))
     for model, link, box in boxes:

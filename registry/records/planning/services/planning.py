@@ -1,4 +1,4 @@
-"""A proposal from a department's answers to 必要な手続を調べる."""
+"""Creates a draft proposal from a department's answers to the procedure finder (必要な手続を調べる)."""
 
 from typing import Any
 
@@ -21,7 +21,7 @@ from registry.records.states import Status
 
 
 def similar_drafts(plan: Plan) -> list[Proposal]:
-    """The department's drafts that have a sheet of the plan's first kind for the same business."""
+    """Return the department's five newest drafts with a record of the plan's first kind for the same activity name."""
     if not plan.kinds:
         return []
     sheets = plan.kinds[0].model.objects.filter(status=Status.DRAFT, activity_name=plan.activity_name)
@@ -32,9 +32,9 @@ def similar_drafts(plan: Plan) -> list[Proposal]:
 
 @transaction.atomic
 def start_proposal(plan: Plan, *, title: str, actor: Actor) -> Proposal:
-    """One draft with a sheet of each kind, filled in with what the answers and the registers say.
+    """Create a draft proposal with a record of each of the plan's kinds, prefilled from the answers and the registers.
 
-    Raises DomainError.
+    Raises DomainError if the plan needs no record.
     """
     if not plan.kinds:
         raise DomainError("記録票が必要な事項が選択されていないため、案件は作成しません。回答を修正してください。")
@@ -55,7 +55,10 @@ def _of_kind(kind: RecordKind, values: dict[str, Any]) -> dict[str, Any]:
 
 
 def _answers(plan: Plan, kind: RecordKind) -> dict[str, list[str]]:
-    """What the plan says to the interview's choices. A yes to cloud or line has brought its sheet, and is not asked."""
+    """Return the interview answers that the plan implies for a record of `kind`.
+
+    A "yes" to the cloud or connection question has already added its record, so the interview does not ask it again.
+    """
     given = {
         "cloud": plan.uses_cloud is False and "no",
         "connects": plan.connects is False and "no",
@@ -71,7 +74,7 @@ def _known(plan: Plan) -> dict[str, Any]:
     if plan.start:
         values |= {"linked_on": plan.start, "continues_from" if plan.start.is_open else "period_from": plan.start}
     if plan.uses_cloud:
-        values["media"] = "クラウドサービス"  # the checks then ask what stays there, and about recovery
+        values["media"] = "クラウドサービス"  # The checks then ask what data stays in the cloud, and about recovery.
     if plan.connects:
         values["protection"] = "".join(questions()["handover"].sentences(["line"]))
     if plan.uses_numbers is not None:

@@ -1,4 +1,4 @@
-"""必要な手続を調べる: questions, then the procedures that follow, and the proposal for them."""
+"""The procedure finder (必要な手続を調べる): its questions, the resulting procedures, and creating the proposal."""
 
 from functools import partial
 from typing import Any, cast
@@ -19,13 +19,16 @@ from registry.records.planning.procedures import further_procedures, open_sheets
 from registry.records.planning.services import planning
 from registry.records.sheets.kinds import KINDS
 
-# In the query of the result; without it the query only presets the answers.
+# The query parameter that requests the result page. Without it the query only prefills the answers.
 ANSWERED = "answered"
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def find_procedures(request: HttpRequest) -> HttpResponse:
-    """The answers travel in the query, so that Back and 回答を修正 keep them; only the POST writes."""
+    """Show the procedure finder's questions or their result, and create the proposal on POST.
+
+    The answers travel in the query string, so that Back and "edit answers" (回答を修正) keep them.
+    """
     options: dict[str, Any] = {"actor": request.user, "day": timezone.localdate()}
     if ANSWERED in request.GET or request.method == "POST":
         form = QuestionsForm(request.GET, **options)

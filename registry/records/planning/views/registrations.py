@@ -1,4 +1,4 @@
-"""The 業務登録 of a proposal's new business: its page of questions, and the button that links the sheets."""
+"""Views that start an activity registration (業務登録) from a proposal and link the proposal's records to it."""
 
 from typing import Any
 

@@ -1,4 +1,6 @@
-"""付された条件: what the council attached to a decision or a report, until the department reports it as met."""
+"""Services for the conditions (付された条件) that the council attaches to a decision or report, and for
+meeting them.
+"""
 
 from datetime import date
 
@@ -21,19 +23,25 @@ _FIELDS: dict[str, str] = {Route.CONSULTATION: "conditions", Route.REPORT: "repo
 
 
 def conditions_of(proposal: Proposal, route: str) -> str:
-    """What holds for its records of `route`."""
+    """Return the council's conditions on the proposal's records of `route`, or "" if there are none."""
     return str(getattr(proposal, _FIELDS[route])) if route in _FIELDS else ""
 
 
 def set_conditions(proposal: Proposal, route: Route, text: str) -> None:
-    """Part of a result or of its undo, which saves the proposal. An earlier report does not meet a new condition."""
+    """Set the council's conditions for `route`. The caller, which records or undoes a result, saves the proposal.
+
+    A new condition clears any earlier report that the conditions were met.
+    """
     setattr(proposal, _FIELDS[route], text.strip())
     if text.strip() or not proposal.all_conditions:
         proposal.conditions_met_on, proposal.conditions_report = None, ""
 
 
 def restore_fulfilment(proposal: Proposal) -> None:
-    """Part of a result's undo: the conditions that remain are met if they were before that result."""
+    """Restore the report that the remaining conditions were met, if there was one before the result being undone.
+
+    Does not save.
+    """
     if proposal.has_unmet_conditions:
         same = proposal.history.filter(conditions=proposal.conditions, report_conditions=proposal.report_conditions)
         if before := same.order_by("-history_id").first():
@@ -41,7 +49,10 @@ def restore_fulfilment(proposal: Proposal) -> None:
 
 
 def conditions_on(record: RecordVersion) -> list[tuple[Proposal, str]]:
-    """The conditions on this version and on those before it, each with its proposal; a query only for a 変更."""
+    """Return (proposal, text) for the council's conditions on this record version and its earlier versions.
+
+    It queries only for a change (変更).
+    """
     versions = [record]
     if record.is_change:
         same = timeline_of(record).versions(record).filter(pk__lte=record.pk)
@@ -51,7 +62,11 @@ def conditions_on(record: RecordVersion) -> list[tuple[Proposal, str]]:
 
 @transaction.atomic
 def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: Actor) -> Proposal:
-    """条件への対応の報告. Raises DomainError, ValidationError."""
+    """Record the department's report that the council's conditions were met (条件への対応の報告), and send
+    notifications.
+
+    Raises DomainError, ValidationError.
+    """
     proposal = lock_and_authorize(proposal, actor, "fulfil_conditions")
     if not proposal.has_unmet_conditions:
         raise DomainError("この案件には、未対応の条件がありません。")
@@ -65,7 +80,7 @@ def fulfil_conditions(proposal: Proposal, *, met_on: date, report: str, actor: A
 
 @transaction.atomic
 def undo_fulfilment(proposal: Proposal, *, reason: str, actor: Actor) -> Proposal:
-    """条件への対応の報告の取消し: the conditions are open again. Raises DomainError."""
+    """Undo the report that the council's conditions were met, so that they are open again. Raises DomainError."""
     proposal = lock_and_authorize(proposal, actor, "undo_fulfilment")
     if proposal.conditions_met_on is None:
         raise DomainError("この案件には、条件への対応の報告がありません。")

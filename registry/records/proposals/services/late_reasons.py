@@ -1,4 +1,4 @@
-"""事後届出の理由, given or corrected apart from the submission."""
+"""The service that enters or corrects the reason for a late filing (事後届出), separately from the submission."""
 
 from django.db import transaction
 
@@ -14,7 +14,7 @@ ACTION = "explain_late_filing"
 
 @transaction.atomic
 def explain_late_filing(proposal: Proposal, *, late_reason: str, actor: Actor) -> Proposal:
-    """Say why the proposal was filed late. Raises DomainError, ReasonRequired."""
+    """Save the reason why the proposal was filed late. Raises DomainError, ReasonRequired."""
     proposal = lock_and_authorize(proposal, actor, ACTION)
     if late_filing(proposal, proposal.records()) is None:
         raise DomainError("この案件には、提出日より前に開始した記録票がありません。理由の入力は不要です。")

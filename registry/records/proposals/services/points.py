@@ -1,4 +1,4 @@
-"""Notes on reported sheets that the council was asked about a point of theirs. Their force does not change."""
+"""Notes on reported records that the council was consulted (諮問) on a point of theirs. Their validity is unchanged."""
 
 from datetime import date
 
@@ -10,7 +10,10 @@ from registry.records.states import Status
 
 
 def note_consultation(proposal: Proposal, *, day: date, number: int, actor: Actor) -> None:
-    """Fill each bracket that names no other 諮問; part of the step that records the result."""
+    """Write the meeting date and consultation number (諮問番号) on the proposal's reported records that have no number.
+
+    Called by the step that records the result.
+    """
     for record in proposal.records():
         _, number_field = bracket_of(record)
         if record.status == Status.REPORTED and not getattr(record, number_field):
@@ -19,7 +22,10 @@ def note_consultation(proposal: Proposal, *, day: date, number: int, actor: Acto
 
 
 def clear_consultation(proposal: Proposal, *, number: int, actor: Actor, action: str, reason: str) -> None:
-    """Empty the brackets that name this 諮問; part of the step that undoes the result."""
+    """Clear the council date and consultation number on the proposal's records that cite consultation `number`.
+
+    Records that the council decided keep them. Called by the step that undoes the result.
+    """
     for record in proposal.records():
         _, number_field = bracket_of(record)
         if record.status != Status.DECIDED and getattr(record, number_field) == str(number):

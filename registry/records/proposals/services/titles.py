@@ -1,4 +1,4 @@
-"""A proposal's title follows its sheets until a person words it otherwise."""
+"""Derives a proposal's title from its records, until a user gives it a different one."""
 
 from collections.abc import Sequence
 
@@ -11,7 +11,10 @@ _LONGEST = 200
 
 
 def title_of_contract(subject: str, records: Sequence[RecordVersion]) -> str:
-    """Return a contract's 件名 with the other kinds of sheets, which the council would not learn from its agenda."""
+    """Return a proposal title made of the contract's `subject` (件名) and a note of the other record kinds included.
+
+    Without the note, the council's agenda would not reveal those records.
+    """
     other_kinds = _kinds([record for record in records if kind_of(record) is not OUTSOURCING])
     note = f"（{other_kinds}を含む）" if other_kinds else ""
     return subject[: _LONGEST - len(note)] + note
@@ -20,14 +23,17 @@ def title_of_contract(subject: str, records: Sequence[RecordVersion]) -> str:
 def follow_sheets(
     proposal: Proposal, before: Sequence[RecordVersion], after: Sequence[RecordVersion], actor: Actor
 ) -> None:
-    """Retitle a locked draft whose sheets have changed from `before` to `after`."""
+    """Retitle a locked draft whose records changed from `before` to `after`, if it still has the suggested title."""
     title = offered_title(after)
     if title and title != proposal.title and proposal.title == offered_title(before):
         proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
 
 
 def was_typed_at_start(proposal: Proposal) -> bool:
-    """Such a title is also its contract's first 件名, but it does not follow that."""
+    """Return whether the proposal's title was entered by a user at creation and has never changed.
+
+    Such a title is also its contract's first subject (件名), but is not updated when that subject changes.
+    """
     return not is_suggested(proposal.title) and not proposal.history.exclude(title=proposal.title).exists()
 
 

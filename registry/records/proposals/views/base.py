@@ -1,4 +1,4 @@
-"""What the forms about a 案件 and its records share."""
+"""Base views and helpers for the forms about a proposal (案件) and its records."""
 
 import re
 from typing import Any
@@ -22,12 +22,12 @@ PROPOSALS = Proposal.objects.select_related("department__parent", "written_by", 
 
 
 def records_of(kind: RecordKind) -> QuerySet:
-    """The records of a kind, with what every page of one names."""
+    """Return a QuerySet of all records of `kind`, with the related rows that every record page shows."""
     return kind.model.objects.select_related("proposal__department__parent", *kind.related)
 
 
 def chosen_url(request: HttpRequest, proposal: Proposal) -> str:
-    """Where an editor's `then` leads after saving: "proposal", or a path of this site; empty for anything else."""
+    """Return the URL to go to after saving, from the POSTed `then`: "proposal" or a local path. Otherwise return ""."""
     then = request.POST.get("then", "")
     if then == "proposal":
         return proposal.get_absolute_url()
@@ -35,23 +35,22 @@ def chosen_url(request: HttpRequest, proposal: Proposal) -> str:
 
 
 class ProposalFormView(ServiceFormView):
-    """A form about a 案件."""
+    """Base view for a form that acts on a proposal (案件)."""
 
     queryset: QuerySet = PROPOSALS
     context_object_name = "proposal"
 
 
 class RecordFormView(ServiceFormView):
-    """A form about one record; the URL names its kind."""
+    """Base view for a form that acts on one record, whose kind is given in the URL."""
 
     context_object_name = "record"
 
     def get_object(self) -> Any:
-        """Of the URL's kind."""
         return self.find(records_of(self.kwargs["kind"]))
 
     def get(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
-        """A link to a step of a superseded version leads to the same step of the version that replaced it."""
+        """Show the form, or redirect from a superseded version to the same page of the version that replaced it."""
         current = current_version(self.object)
         if current != self.object:
             return htmx_redirect(
@@ -60,22 +59,27 @@ class RecordFormView(ServiceFormView):
         return super().get(request, *args, **kwargs)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """With the kind."""
         return super().get_context_data(kind=self.kwargs["kind"], **kwargs)
 
 
 class DraftFormView(ServiceFormView):
-    """A form about a part of a draft. Where the 案件 was handed on meanwhile, what was typed is given back (409)."""
+    """Base view for a form that edits part of a draft proposal.
+
+    If the proposal was submitted meanwhile, it responds with 409 and shows the user's input so that it is not lost.
+    """
 
     queryset: QuerySet
     part_label = ""
 
     def get_proposal(self) -> Proposal:
-        """The 案件 that the row belongs to."""
+        """Return the proposal that the edited object belongs to."""
         return self.object.proposal  # type: ignore[no-any-return]
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        """403 for everybody who could not have opened the form."""
+        """Dispatch the request, answering a POST that is no longer permitted with a 409 page that shows the input.
+
+        Anyone who could not have opened the form still gets 403.
+        """
         try:
             return super().dispatch(request, *args, **kwargs)
         except rules.NotPermitted as refusal:
@@ -86,12 +90,11 @@ class DraftFormView(ServiceFormView):
             return answer_closed(request, self.object, self.part_label, self.get_proposal(), refusal, typed)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """With the 案件."""
         return super().get_context_data(**{"proposal": self.get_proposal()} | kwargs)
 
 
 class CommentedFormView(ServiceFormView):
-    """A form that shows a reviewer's comments on its row."""
+    """Base view for a form that also shows the reviewers' comments on its object."""
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(comments=comments_on(self.object), **kwargs)

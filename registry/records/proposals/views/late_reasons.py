@@ -1,4 +1,4 @@
-"""The page for the reason of a 事後届出."""
+"""The view for entering the reason for a late filing (事後届出)."""
 
 from registry.records.proposals.forms.steps import LateReasonForm
 from registry.records.proposals.services import late_reasons

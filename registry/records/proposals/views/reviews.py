@@ -1,4 +1,4 @@
-"""The steps by which a proposal is handed on, reviewed and returned. Their pages show its checks and comments."""
+"""Views for submitting, reviewing and returning a proposal. Their pages show its checks and comments."""
 
 from typing import Any, cast
 
@@ -52,7 +52,9 @@ from registry.records.states import Status
 
 
 class ProposalFilingView(FilingView, ProposalStep):
-    """The proposal on its sheets, with the marks 事後届出 and 自己承認."""
+    """Base view that shows a proposal's record sheets, flagged for late filing (事後届出) and
+    self-approval (自己承認).
+    """
 
     template_name = "records/filings/filing.html"
     form_class: type[StepForm] = HandOnForm
@@ -71,7 +73,7 @@ class ProposalFilingView(FilingView, ProposalStep):
         return late_filing(self.proposal, self.records)
 
     def get_obstacle(self) -> Blocker | None:
-        """What the service would refuse, shown in place of its button."""
+        """Return the Blocker to show instead of the submit button if the service would reject the step, or None."""
         try:
             self.require_ready()
         except FactsChanged as refusal:
@@ -81,17 +83,19 @@ class ProposalFilingView(FilingView, ProposalStep):
         return None
 
     def require_ready(self) -> None:
-        """Raise what the service would."""
+        """Raise the error that the service would raise if the proposal is not ready for this step."""
         if self.checks.stops:
             require_complete(self.records)
         require_current(self.records)
 
     def get_remedy(self) -> StepLink | None:
-        """A reviewer edits no sheet."""
+        """Return a link for fixing what blocks the step. The default is None, because a reviewer edits no records."""
         return None
 
     def get_submission(self) -> list[Line]:
-        """The reasons of its changes, the providing departments' opinions, and the head's approval."""
+        """Return the lines that show the reasons for changes, the providing departments' opinions and the head's
+        approval.
+        """
         given = change_reasons([record for record in self.records if record.is_change])
         if self.proposal.status == Status.DRAFT:
             return given
@@ -122,7 +126,10 @@ class ProposalFilingView(FilingView, ProposalStep):
 
 
 class HandOnProposalView(ProposalFilingView, HandOnView):
-    """The department hands its draft on. It is told of unsaved input, which would stay behind."""
+    """Base view in which the department sends its draft for approval or submits it.
+
+    It warns of unsaved input, which would not be included.
+    """
 
     open_comments_message = "未対応のコメントがあります。すべてのコメントについて、修正または回答してください。"
 
@@ -138,7 +145,7 @@ class HandOnProposalView(ProposalFilingView, HandOnView):
         return StepLink("記録票を修正", sheet_url(self.records[0]))
 
     def has_open_comments(self) -> bool:
-        # Only a returned proposal has any, and reading its sheets is costly.
+        # Only a returned proposal has comments, and loading its sheets is costly.
         return bool(self.proposal.return_reason) and super().has_open_comments()
 
     def get_return_reason(self) -> str:
@@ -187,7 +194,10 @@ class SubmitProposalView(PaperApprovalMixin, HandOnProposalView):
         return super().get_obstacle() if is_own_work(self.proposal, self.user) else Blocker(WRITTEN_BY_ANOTHER)
 
     def get_next_url(self, result: object) -> str:
-        """The only officer would wait for their own acceptance."""
+        """Return the acceptance page for a user who is the only officer and so must accept the proposal too.
+
+        Other users, and proposals that await a providing department, get the usual next page.
+        """
         is_next = works_alone(self.user) and not settling.awaiting_provider(self.records)
         return reverse("accept_proposal", args=[self.proposal.pk]) if is_next else super().get_next_url(result)
 
@@ -248,7 +258,10 @@ review_proposal = review_view(
 
 
 class ReturnProposalView(StepView):
-    """For a 諮問 that the council has deferred. A proposal under review is returned on the review's page."""
+    """The view that returns a proposal to its department after the council deferred its consultation (諮問).
+
+    A proposal under review is returned from the review page instead.
+    """
 
     service = steps.return_proposal
     submit_label = "差戻し"

@@ -1,4 +1,4 @@
-"""The page of a proposal's step: its form beside the sheets, bound to the version of the proposal that it shows."""
+"""Base views for a step on a proposal: a form beside the record sheets, bound to the proposal version shown."""
 
 from typing import Any
 
@@ -16,9 +16,9 @@ from registry.records.review.services import inquiries
 
 
 class ProposalStep(ServiceFormView):
-    """A step on a proposal.
+    """Base view for a workflow step on a proposal.
 
-    warns_of_inquiries  whether it names the unanswered 照会, which never block a step
+    `warns_of_inquiries`: whether the page lists unanswered inquiries (照会), which never block a step.
     """
 
     queryset: QuerySet = Proposal.objects.select_related("department__parent")
@@ -28,12 +28,12 @@ class ProposalStep(ServiceFormView):
 
     @property
     def proposal(self) -> Proposal:
-        """The row, or the proposal that it belongs to."""
+        """The proposal that the step acts on: the view's object, or the proposal that the object belongs to."""
         return self.object
 
     @cached_property
     def records(self) -> list[RecordVersion]:
-        """Those that the page shows."""
+        """The proposal's records that the page shows."""
         return self.proposal.records()
 
     def get_next_url(self, result: object) -> str:
@@ -50,7 +50,7 @@ class ProposalStep(ServiceFormView):
 
 
 class StepView(ProposalStep):
-    """A step whose form is shown beside all sheets of the proposal."""
+    """Base view for a step whose form is shown beside all of the proposal's record sheets."""
 
     template_name = "records/step.html"
 

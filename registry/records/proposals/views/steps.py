@@ -1,4 +1,4 @@
-"""The pages of a proposal's results, undos and withdrawal, and of the providing department's answer."""
+"""Views for a proposal's council results, undo actions and withdrawal, and for the providing department's answer."""
 
 from typing import Any
 
@@ -76,7 +76,10 @@ class UndoDecisionView(UndoStepView):
     success_message = "審議会の結果を取り消しました。"
 
     def get_object(self) -> Proposal:
-        """A 届出 has no result but its acceptance, so its page has the words of that undo."""
+        """Return the proposal, switching the page's texts to "undo acceptance" if it was a notification (届出).
+
+        A notification has no result other than its acceptance.
+        """
         proposal: Proposal = super().get_object()
         if proposal.status == Status.NOTIFIED:
             for name in ("submit_label", "explanation", "success_message"):
@@ -126,7 +129,7 @@ class WithdrawProposalView(StepView):
 
 
 class ProviderStepView(StepView):
-    """A step of the providing department, on the one 目的外利用 that it is asked about."""
+    """Base view in which the providing department answers about one out-of-purpose use (目的外利用) of its data."""
 
     queryset = OutOfPurposeUseVersion.objects.select_related("proposal__department__parent")
     object: OutOfPurposeUseVersion

@@ -1,4 +1,4 @@
-"""Forms for what changes after a step: a withdrawn consent, a partner's succession, and undos."""
+"""Forms for withdrawing a consent, registering a partner's succession, and undoing steps."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -12,13 +12,13 @@ from registry.records.models import Partner
 
 
 class UndoForm(StepForm):
-    """A step that needs nothing but its reason."""
+    """A form for a step that requires only a reason."""
 
     reason = forms.CharField(label="理由", widget=textarea_widget(3), validators=[reason_text])
 
 
 class WithdrawConsentForm(UndoForm):
-    """同意の撤回."""
+    """The form with which a providing department withdraws its consent (同意の撤回), giving the last day of use."""
 
     ends_on = date_field("利用できる最終日", help_text="翌日から、効力がなくなります。")
 
@@ -26,7 +26,7 @@ class WithdrawConsentForm(UndoForm):
 
 
 class EmptyFieldsForm(UndoForm):
-    """Which of the fields that were filled in later become empty again."""
+    """A form for choosing which of the fields that were filled in after acceptance to clear again."""
 
     names = forms.MultipleChoiceField(
         label="空欄に戻す項目", widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
@@ -40,7 +40,7 @@ class EmptyFieldsForm(UndoForm):
 
 
 class SuccessionForm(UndoForm):
-    """合併・承継."""
+    """The form that registers a partner's merger or succession (合併・承継): the successor and the date."""
 
     successor = forms.ModelChoiceField(
         label="承継先", queryset=Partner.objects.none(), help_text="一覧にない場合は、先に相手方の台帳に登録します。"
@@ -57,6 +57,6 @@ class SuccessionForm(UndoForm):
 
 
 class UndoRenameForm(UndoForm, OptimisticLockForm):
-    """With the lock, so that a second click does not undo the renaming before."""
+    """The form that undoes a renaming. Its lock keeps a second click from also undoing the previous renaming."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)

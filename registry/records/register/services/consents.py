@@ -1,7 +1,8 @@
-"""提供課の同意の撤回: after the acceptance the providing department ends a 目的外利用 on a day, without a proposal.
+"""Services by which the providing department withdraws its consent (同意の撤回) to an accepted out-of-purpose use.
 
-Every submitted version that reaches beyond the day carries it, so that no later decision, correction or undo brings
-the use back (`records.register.services.validity`). A change that the provider confirms afterwards is a new consent.
+The use ends on a given day, without a proposal. Every submitted version that reaches beyond that day stores it, so that
+no later decision, correction or undo revives the use (`records.register.services.validity`). A change that the provider
+confirms afterwards is a new consent.
 """
 
 from datetime import date, timedelta
@@ -26,19 +27,19 @@ _GONE = (Status.WITHDRAWN, Status.REJECTED)
 
 
 class WrongLastDay(DomainError):
-    """The day lies outside the use."""
+    """Raised when the last day given for a consent withdrawal lies outside the period of the use."""
 
 
 def may_be_withdrawn(use: Use, today: date) -> bool:
-    """Whether this version is one whose page offers the withdrawal."""
+    """Return whether the page of this use version should offer to withdraw the provider's consent."""
     return not use.is_end and use.consent_ends_on is None and (use.valid_to is None or use.valid_to > today)
 
 
 @transaction.atomic
 def withdraw_consent(use: Use, *, ends_on: date, reason: str, actor: Actor) -> Use:
-    """同意の撤回: `ends_on` is the last day of the use. A version that would begin later never takes effect.
+    """Withdraw the provider's consent (同意の撤回), making `ends_on` the last day of the out-of-purpose use.
 
-    Raises DomainError, WrongLastDay.
+    A version that would begin later never takes effect. Raises DomainError, WrongLastDay.
     """
     use, versions = _lock(use, "withdraw_consent", actor)
     if use.consent_ends_on is not None:
@@ -56,7 +57,7 @@ def withdraw_consent(use: Use, *, ends_on: date, reason: str, actor: Actor) -> U
     if not any(_reaches(one.valid_to, after) for one in reaching if one.status not in _GONE):
         raise WrongLastDay("この目的外利用は、その日までに終了します。終了する日より前の日にしてください。")
     for version in reaching:
-        version.refresh_from_db()  # the version before may have changed it
+        version.refresh_from_db()  # ending the previous version may have changed this one
         version.consent_ends_on, version.consent_end_reason = ends_on, reason.strip()
         version.lock += 1
         end_with_consent(version, actor=actor, action="withdraw_consent", reason=reason)
@@ -66,13 +67,16 @@ def withdraw_consent(use: Use, *, ends_on: date, reason: str, actor: Actor) -> U
 
 @transaction.atomic
 def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
-    """同意の撤回の取消し: the use goes on as its sheets say. Raises DomainError."""
+    """Undo a consent withdrawal (同意の撤回の取消し), so that the use runs for its stated period.
+
+    Raises DomainError.
+    """
     use, versions = _lock(use, "undo_consent_withdrawal", actor)
     if use.consent_ends_on is None:
         raise DomainError("この目的外利用には、同意の撤回が登録されていません。")
     for version in (one for one in versions if one.consent_ends_on == use.consent_ends_on):
         version.refresh_from_db()
-        # An earlier withdrawal, with a later last day, holds again.
+        # An earlier withdrawal with a later last day applies again.
         rows = version.history.filter(Q(consent_ends_on=None) | Q(consent_ends_on__gt=use.consent_ends_on))
         before = rows.order_by("-history_id").first() or Use()
         version.consent_ends_on, version.consent_end_reason = before.consent_ends_on, before.consent_end_reason
@@ -92,7 +96,7 @@ def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
 
 
 def _lock(use: Use, action: str, actor: Actor) -> tuple[Use, list[Use]]:
-    """`use`, and all its versions in the order of their first days."""
+    """Lock the use and check the permission. Return it and all its versions, locked and ordered by first day."""
     use = locked_record(use, actor, action)
     versions = [lock_record(one) for one in Use.objects.filter(use=use.use_id).only("proposal").order_by("pk")]
     return use, sorted(versions, key=lambda one: period_on_paper(one)[0] or date.max)
@@ -103,13 +107,19 @@ def _reaches(end: date | None, day: date) -> bool:
 
 
 def _rests_on_consent(version: Use) -> bool:
-    """Also a rejected or withdrawn one, which an undo may revive without asking the provider again."""
+    """Return whether the version depends on the provider's consent, so that a withdrawal must apply to it.
+
+    This includes rejected and withdrawn versions, which an undo may revive without asking the provider again.
+    """
     is_revivable = version.status == Status.WITHDRAWN and version.confirmation == Confirmation.CONFIRMED
     return not version.is_end and (version.status in FINAL or is_revivable)
 
 
 def _has_same_provider(version: Use, use: Use) -> bool:
-    """A change may have turned to another department's information, about which this one has no say."""
+    """Return whether two versions of a use have the same providing department, also across reorganizations.
+
+    A change may have switched to another department's data, over which this provider has no say.
+    """
     if version.providing_department_id == use.providing_department_id:
         return True
     if use.providing_activity_id is not None and version.providing_activity_id == use.providing_activity_id:

@@ -1,4 +1,4 @@
-"""A sheet whose first day is still to come prints the 課 of that day, and goes back when a move is undone."""
+"""Updates the department (課) printed on records that have not begun yet when work moves or a move is undone."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -32,7 +32,10 @@ _FIELDS = {"department_name", "responsible", "providing_department_name"}
 def follow_move(
     write: WriteContext, activity: int | None = None, entered_at: datetime | None = None, **kwargs: object
 ) -> None:
-    """Receives `work_moved`. Each department whose sheets change is notified once."""
+    """Handle `work_moved`: rewrite the department names on the records that have not begun yet.
+
+    Each department whose records change is notified once.
+    """
     changed = defaultdict(list)
     for kind in KINDS.values():
         if sheets := _coming(naming_businesses(kind, [activity]) if activity else kind.model.objects.all()):
@@ -47,7 +50,10 @@ def follow_move(
 
 
 def cancellation_note(change: OrganizationChange, user: User, **kwargs: object) -> str:
-    """Receives `cancellation_shown`: the sheets that print a successor. Those that `user` may not see are counted."""
+    """Handle `cancellation_shown`: return a note on the future records that print a successor department, or "".
+
+    Records that `user` may not see are counted but not named.
+    """
     ties = Succession.objects.filter(pk__in=entries(change, Succession)).select_related("after__parent")
     after = {name_key(tie.after.full_name): tie.after_id for tie in ties}
     found, titles = [], []
@@ -72,9 +78,10 @@ def _coming(rows: QuerySet) -> list[RecordVersion]:
 def _new_values(
     sheets: list[RecordVersion], entered_at: datetime | None
 ) -> Iterator[tuple[RecordVersion, facts.Values]]:
-    """Compared as people left them, so that an undo gives their own wording back.
+    """Yield each record whose department fields must change after a move, with the new values.
 
-    A field that was outdated in the same way before the move was entered is not its matter, and says what it said then.
+    The comparison starts from the values that users last entered, so that an undo restores their wording. A field that
+    was already outdated in the same way before the move was entered keeps the value that it had then.
     """
     kind, today = kind_of(sheets[0]), timezone.localdate()
     names = _FIELDS.intersection(kind.editable)
@@ -95,6 +102,6 @@ def _new_values(
 
 
 def _typed(rows: list[Row], name: str) -> Row:
-    """The history row in which a person last wrote the field."""
+    """Return the history row in which the field was last written by something other than `follow_move`."""
     writes = [new for old, new in pairwise(rows) if getattr(old, name) != getattr(new, name) and new.action != ACTION]
     return [rows[0], *writes][-1]

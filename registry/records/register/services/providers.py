@@ -1,4 +1,4 @@
-"""The providing department of a 目的外利用 supplies the data, so it hears whenever the days of the use change."""
+"""Notifies the providing department of an out-of-purpose use (目的外利用) whenever the use's dates change."""
 
 from collections import defaultdict
 from datetime import date
@@ -12,18 +12,21 @@ from registry.filing.timeline import timeline_of
 from registry.records.models import OutOfPurposeUseVersion, RecordVersion
 from registry.records.proposals.services.notifications import notify
 
-# These notify it in their own words.
+# These actions send the provider their own notification.
 _NOTIFYING = ("withdraw_consent", "undo_consent_withdrawal")
 
 
 class Step(Protocol):
-    """It gives a version its force, or takes that away."""
+    """The signature of a function that puts a record version into force or takes it out of force."""
 
     def __call__(self, record: RecordVersion, *, actor: Actor, action: str, reason: str = "") -> None: ...
 
 
 def notifies_provider(step: Step) -> Step:
-    """Compares the periods around `step`, so that a provider whom a change replaces is notified too."""
+    """Decorate `step` to notify each providing department whose period of an out-of-purpose use it changes.
+
+    Periods are compared before and after, so that a provider whom a change replaces is notified too.
+    """
 
     @wraps(step)
     def notifying(record: RecordVersion, *, actor: Actor, action: str, reason: str = "") -> None:

@@ -1,4 +1,4 @@
-"""最新の内容の反映: a sheet that is not yet in force takes the facts of its first day."""
+"""The service that refreshes (最新の内容の反映) the outdated copied values on a record that is not yet in force."""
 
 from django.db import transaction
 from django.utils import timezone
@@ -17,7 +17,10 @@ ACTION = "refresh_record"
 
 @transaction.atomic
 def refresh_record(record: RecordVersion, *, actor: Actor) -> RecordVersion:
-    """What a person wrote stays, and so does the approval. Raises DomainError, SamePairInForce."""
+    """Replace the outdated copied values on a record that is not yet in force with those valid on its first day.
+
+    Text that a user wrote and the approval are kept. Raises DomainError, SamePairInForce.
+    """
     record, today = locked_record(record, actor, ACTION), timezone.localdate()
     if record.valid_from is not None and record.valid_from <= today:
         raise DomainError("効力が生じた記録票には、反映できません。変更の案件または正誤で修正してください。")

@@ -1,4 +1,4 @@
-"""Undos of the steps on a single record. Each needs a reason, and the audit trail keeps both steps."""
+"""Services that undo steps on a single record. Each needs a reason, and the audit trail keeps both steps."""
 
 import uuid
 from collections.abc import Collection
@@ -28,13 +28,13 @@ from registry.records.sheets.kinds import OUTSOURCING, kind_of
 from registry.records.sheets.regimes import derive_criterion
 from registry.records.states import Status
 
-# An undo, and the step that filled in what it empties.
+# Undo action -> the action that filled in the fields that it clears.
 FILLED_BY = {"undo_contract": "record_contract", "undo_completion": "complete_record"}
 _GONE = [Status.WITHDRAWN, Status.REJECTED]
 
 
 class NothingToReverse(DomainError):
-    """The step was not taken, or is undone already."""
+    """Raised when the step to undo was never taken or has already been undone."""
 
     def __init__(self, what: str) -> None:
         super().__init__(f"取り消す{what}がありません。最新の内容を確認してください。")
@@ -42,7 +42,10 @@ class NothingToReverse(DomainError):
 
 @transaction.atomic
 def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
-    """記録票の削除の取消し: the sheet returns to its draft. Raises DomainError, and what `require_latest` raises."""
+    """Restore a removed record to its draft proposal (記録票の削除の取消し).
+
+    Raises DomainError, and whatever `require_latest` raises.
+    """
     record = locked_record(record, actor, "undo_record_removal")
     if record.proposal.status != Status.DRAFT:
         raise DomainError("記録票を戻せるのは、案件が下書きの間に限られます。別の案件で記録票を作成してください。")
@@ -60,7 +63,10 @@ def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
 
 @transaction.atomic
 def undo_provider_answer(use: OutOfPurposeUseVersion, *, reason: str, actor: Actor) -> Any:
-    """提供課の回答の取消し: a confirmation or an objection is unanswered again. Raises NothingToReverse."""
+    """Reset the providing department's confirmation or objection to unanswered (提供課の回答の取消し).
+
+    Raises NothingToReverse.
+    """
     use = locked_record(use, actor, "undo_provider_answer")
     if use.confirmation == Confirmation.PENDING:
         raise NothingToReverse("回答")
@@ -70,7 +76,10 @@ def undo_provider_answer(use: OutOfPurposeUseVersion, *, reason: str, actor: Act
 
 @transaction.atomic
 def undo_ending_answer(record: Any, *, reason: str, actor: Actor) -> PeriodEnd:
-    """「終了する」の回答の取消し: the question is the department's task again. Raises NothingToReverse."""
+    """Undo the answer that the record's work will end (「終了する」), so that the department is asked again.
+
+    The answer of a paired record that ends on the same day is undone too. Raises NothingToReverse.
+    """
     end = answer_of(locked_record(record, actor, "undo_ending_answer"))
     if end is None:
         raise NothingToReverse("回答")
@@ -82,7 +91,10 @@ def undo_ending_answer(record: Any, *, reason: str, actor: Actor) -> PeriodEnd:
 
 
 def filled_in(record: Any, undo: str) -> dict[str, Any]:
-    """The fields that still hold what the step of `undo` wrote, each with the blank that it had before; one query."""
+    """Return the fields last written by the step that `undo` reverses, each mapped to its earlier blank value.
+
+    It takes one query.
+    """
     names = [*kind_of(record).editable, *COUNCIL_FIELDS]
     columns = {name: record._meta.get_field(name).attname for name in names}
     found: dict[str, Any] = {}
@@ -97,7 +109,10 @@ def filled_in(record: Any, undo: str) -> dict[str, Any]:
 
 @transaction.atomic
 def undo_contract(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
-    """契約内容の登録の取消し: empty the fields `names` that it filled in. Raises NothingToReverse."""
+    """Clear the fields `names` that were filled in as contract details (契約内容の登録の取消し).
+
+    Raises NothingToReverse.
+    """
     record = locked_record(record, actor, "undo_contract")
     others = _named_with(record) if "partner_name" in names else []
     emptied = _empty(record, "undo_contract", names, reason, actor)
@@ -110,7 +125,9 @@ def undo_contract(record: Any, *, names: Collection[str], reason: str, actor: Ac
 
 
 def _named_with(record: Any) -> list[Any]:
-    """Return the other versions, of it and of its pair, that one naming of a 未定 partner may have filled in."""
+    """Return the other versions of the record and its pair that may have had their undecided (未定) partner named with
+    it.
+    """
     found: list[Any] = []
     for sheet in filter(None, (record, paired_sheet(record, first_day_of(record)))):
         versions = timeline_of(sheet).versions(sheet).filter(partner_turn=sheet.partner_turn, is_superseded=False)
@@ -120,7 +137,10 @@ def _named_with(record: Any) -> list[Any]:
 
 @transaction.atomic
 def undo_completion(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
-    """追加入力の取消し: as `undo_contract`. Also raises DomainError, ValidationError."""
+    """Clear the fields `names` that were added to a migrated record afterwards (追加入力の取消し).
+
+    Raises NothingToReverse, DomainError, ValidationError.
+    """
     return _empty(locked_record(record, actor, "undo_completion"), "undo_completion", names, reason, actor)
 
 
@@ -150,9 +170,9 @@ def _empty(record: Any, undo: str, names: Collection[str], reason: str, actor: A
 
 @transaction.atomic
 def undo_migration(record: Any, *, reason: str, actor: Actor) -> Any:
-    """移行の取消し: a record that the former register never had, or had once, was never in force.
+    """Undo the migration (移行の取消し) of a mistaken or duplicate record, so that it counts as never in force.
 
-    It may be typed in or imported again. Raises DomainError.
+    The record may be entered or imported again. Raises DomainError.
     """
     record = locked_record(record, actor, "undo_migration")
     _require_unused(record)
@@ -160,7 +180,7 @@ def undo_migration(record: Any, *, reason: str, actor: Actor) -> Any:
     record.store_as(actor, action="undo_migration", reason=reason, lock=record.lock + 1)
     record.proposal.status = Status.WITHDRAWN
     for row in (record.proposal, getattr(record, kind_of(record).identity)):
-        row.token = uuid.uuid4()  # an import derives the token from the row, and would meet it again
+        row.token = uuid.uuid4()  # An import derives the token from the row, so the old token would match again.
         row.store_as(actor, action="undo_migration", reason=reason)
     return record
 

@@ -1,4 +1,4 @@
-"""The draft of a 変更: the day from which it holds, and whether anything in it has been changed yet."""
+"""Helpers for a draft change (変更): its start date, and whether anything in it has been changed yet."""
 
 from datetime import date
 from typing import Any
@@ -8,17 +8,20 @@ from registry.records.models import Ground
 from registry.records.register.services.errata import columns_of
 from registry.records.sheets.kinds import LINKAGE, kind_of
 
-# What says from when a change holds, not what it changes.
+# Fields that say when a change starts, rather than what it changes.
 START_FIELDS = frozenset({"changed_on", "period_from", "continues_from", "applied_on"})
-# What each term of a contract has anew.
+# Fields that get new values with each term of a contract.
 NEW_TERM = START_FIELDS | {"period_to", "contract_from", "contract_to", "contract_number", "clauses_signed_on"}
-# What a later version never takes from a correction of the one before.
+# Fields that a later version never inherits from a correction of the previous one.
 OWN_FIELDS = NEW_TERM | {"linked_until", "continuing_clause"}
 UNTOUCHED = "変更前と同じ内容です。変更する項目を修正してください。"
 
 
 def set_start(draft: Any, day: date) -> None:
-    """Write `day` where the kind counts from. A last day that lies before it is emptied, to be asked for."""
+    """Set `day` as the draft's start date in the fields that its kind uses. Does not save.
+
+    A period end before `day` is cleared, so that the user is asked for it again.
+    """
     kind, start = kind_of(draft), PartialDate.of(day)
     if kind is LINKAGE:
         draft.changed_on = start
@@ -31,7 +34,7 @@ def set_start(draft: Any, day: date) -> None:
 
 
 def is_untouched(record: Any) -> bool:
-    """Whether it is a change that differs from what it replaces in nothing but its first day."""
+    """Return whether the record is a change that differs from the version it replaces only in its start date."""
     if record.replaces is None or record.is_end:
         return False
     before, ignored = columns_of(record.replaces), START_FIELDS.union(kind_of(record).not_copied)

@@ -1,4 +1,4 @@
-"""A record's versions through time (`registry.filing.timeline`): merged copies, moved days and called-off plans."""
+"""The records' Timeline (`registry.filing.timeline`): merging changes, moving dates and cancelling plans."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
@@ -44,20 +44,20 @@ _LAST_DAYS = ("period_to", "linked_until", "contract_to")
 
 
 def _is_same_section(one: Department, other: Department, day: date) -> bool:
-    """Also across a reorganization."""
+    """Return whether two departments are the same, or share a successor after a reorganization."""
     day = max(day, timezone.localdate())
     return one == other or not {*successors_on(one, day)}.isdisjoint(successors_on(other, day))
 
 
 def _with_answers(values: dict[str, Any], version: Version, old: Version, new: stored_answers.Stored) -> dict[str, Any]:
-    """The answers are one column, but are merged question by question."""
+    """Return `values` with the interview answers merged question by question, although they are a single column."""
     answers = stored_answers.merged(version.answers, old.answers, new)
     others = {name: value for name, value in values.items() if name != "answers"}
     return others if answers == stored_answers.read(version.answers) else others | {"answers": answers}
 
 
 class Sheets(Timeline):
-    """Of one kind of record."""
+    """The Timeline of one kind of record, which merges, moves, cancels and ends its versions."""
 
     rank, revise, endings, end, names_last_day = 2, "revise_record", ("end_record",), "終了", True
     steps = {"revise_record": "変更の案件を作成", "end_record": "終了の案件を作成"}
@@ -104,7 +104,8 @@ class Sheets(Timeline):
         day = filed_on or timezone.localdate()
         if (is_filed or change.status == Status.AWAITING_HEAD) and self._overtakes_begun_plan(change, day):
             handed_on = change.proposal.history.filter(action__in=["request_approval", "submit_proposal"])
-            if request := handed_on.order_by("history_id").last():  # a head's late approval does not outdate it
+            # so that a head's late approval does not outdate the change
+            if request := handed_on.order_by("history_id").last():
                 return min(day, timezone.localdate(request.history_date))
         return day
 
@@ -147,7 +148,10 @@ class Sheets(Timeline):
         return is_same_partner
 
     def activities_to_lock(self, version: Version) -> list[int]:
-        """A call-off may withdraw the proposal, whose other sheets can belong to other activities."""
+        """Return the pks of the activities to lock for the version's whole proposal.
+
+        Cancelling a plan may withdraw the proposal, whose other records can belong to other activities.
+        """
         return list(version.proposal.parents_to_lock().values_list("pk", flat=True))
 
     def lock(self, version: Version) -> None:
@@ -155,7 +159,9 @@ class Sheets(Timeline):
         lock_rows(self.versions(version))
 
     def companions(self, plan: Plan) -> list[Plan]:
-        """The other sheet of its pair: what that does on the same day, or its first start with this one's."""
+        """Return the paired record's plans that go with `plan`: the same kind of event on the same day, or both first
+        starts.
+        """
         found = []
         for version in other_versions(plan.version):
             for other in timeline_of(version).plans([version], date.min):
@@ -176,7 +182,10 @@ class Sheets(Timeline):
         follow_period(plan.version, write)
 
     def adapt(self, taken: dict[str, Any], before: Version, version: Version, new: Content) -> dict[str, Any]:
-        """Nothing that the later sheet's provider has not confirmed, and no last day that its period cannot have."""
+        """Return the values from `taken` that the later `version` can actually take in a merge.
+
+        It takes nothing that its providing department has not confirmed, and no last day that does not fit its period.
+        """
         provider = "providing_department_id"
         if provider in new and taken.get(provider, version.serializable_value(provider)) != new[provider]:
             return {}
@@ -187,7 +196,11 @@ class Sheets(Timeline):
         return {name: value for name, value in taken.items() if name not in early}
 
     def merge_remark(self, change: Version, later: Version) -> str:
-        """The provider of a 目的外利用 confirms the merged sheet too, so it must read what that says besides."""
+        """Return a note for reviewers on what else the `later` version of an out-of-purpose use changes; "" for other
+        kinds.
+
+        The providing department's confirmation covers the merged version too, so it must see those values.
+        """
         if self.kind is not OUT_OF_PURPOSE:
             return ""
         names = [name for name in between(change.replaces, later) if name not in START_FIELDS]
@@ -197,7 +210,11 @@ class Sheets(Timeline):
         return f"{words}提供する課が異なるため、その日以後も変更する場合は、その記録票の変更を別に起案してください。"
 
     def supersede(self, version: Version, values: Content, write: WriteContext) -> None:
-        """The copy takes no step of its own, so it is 届出済 at once. It prints its original's decision."""
+        """Replace `version` with a merged copy that has `values`.
+
+        The copy has no workflow of its own, so it is notified (届出済) at once. It prints the original's council
+        decision.
+        """
         columns = {one.attname: getattr(version, one.attname) for one in version._meta.concrete_fields}
         merged = self.model(**{**columns, **values, "id": None, "replaces_id": version.pk})
         drop_unticked(merged, version, self.kind.explanations)
@@ -219,7 +236,9 @@ class Sheets(Timeline):
             validity.require_only_one(merged, merged.valid_from, merged.valid_to)
 
     def plans(self, versions: Iterable[Version], today: date) -> Iterator[Plan]:
-        """Also of a sheet that waits for the council."""
+        """Yield the versions' starts and ends after `today`, including those of records that still await
+        the council.
+        """
         for version in (one for one in versions if one.has_effect or one.status in WAITING):
             first = version.valid_from if version.has_effect else self.wanted_day(version)
             day = version.ends_on + _DAY if version.is_end else first
@@ -289,7 +308,7 @@ class Sheets(Timeline):
         self._notify_provider(sheet, f"{plan.title}の日が、{day}に変わりました。", write)
 
     def _move_start(self, plan: Plan, on: date, write: WriteContext) -> None:
-        """With the versions that it has superseded."""
+        """Move a planned start to `on`, for the version and for the versions that it superseded."""
         sheet = plan.version
         old = plan.day
         last_days = {name: PartialDate.of(day) for name, day in plan.last_days.items()}
@@ -330,14 +349,17 @@ class Sheets(Timeline):
                 setattr(version, name, plan.as_written(on))
 
     def _move_repeated(self, later: Sequence[Version], old: date, on: PartialDate, write: WriteContext) -> None:
-        """Later versions repeat the day on which the linkage, the period or the contract began."""
+        """Update the `later` versions that repeat `old` as the start of their linkage, period or contract."""
         for name in _REPEATED_STARTS:
             for version in later:
                 if getattr(version, name, BLANK).start == old:
                     validate_and_save(version, write, **{name: on})
 
     def _move_followers(self, plan: Plan, on: date, last_days: dict[str, PartialDate], write: WriteContext) -> None:
-        """So do the changes that are not accepted yet. An end repeats its sheet's whole period."""
+        """Update the moved start date in the pending changes and ends that repeat it.
+
+        An end repeats the whole period of the version that it ends, so it also gets `last_days`.
+        """
         followers = self.versions(plan.version).filter(valid_from=None, replaces__valid_from__gte=on)
         for follower in followers.filter(is_called_off=False).exclude(status=Status.REJECTED):
             is_copy = follower.is_end and follower.replaces.valid_from == on
@@ -356,7 +378,7 @@ class Sheets(Timeline):
         self._notify_provider(plan.version, f"{plan.title}は、取りやめになりました。", write)
 
     def _call_off_start(self, sheet: Version, write: WriteContext) -> None:
-        """A merged copy goes together with the filing that it stands for."""
+        """Cancel a version's planned start. Cancelling a merged copy also cancels the version that it superseded."""
         is_copy = sheet.pk in self.copies(sheet)
         if validity.leave_line(sheet, write):
             raise DomainError("この後に変更または終了があります。先に、その予定の取りやめか案件の取下げが必要です。")
@@ -375,7 +397,10 @@ class Sheets(Timeline):
         self._notify_provider(version, f"{self.title(version)}の登録は、取り消されました。理由：{write.reason}", write)
 
     def _drop(self, sheet: Version, write: WriteContext) -> None:
-        """A settled sheet keeps its state, so that what the council has heard or decided stays on record."""
+        """Remove the version's validity, by withdrawing it or marking it as cancelled.
+
+        A decided version keeps its status, so that what the council heard or decided stays on record.
+        """
         no_period = {"valid_from": None, "valid_to": None, "is_superseded": False}
         others = [other for other in sheet.proposal.records() if other != sheet]
         if sheet.pk in self.copies(sheet):
@@ -402,7 +427,11 @@ class Sheets(Timeline):
             notify([sheet.providing_department], words, sheet.get_absolute_url(), actor=write.actor)
 
     def ending_with(self, request: Version, on: date) -> list[Version]:
-        """Another department's is left to it, as is one that has not begun by then or has its own change or end."""
+        """Return the records that end together with the activity whose abolition from `on` is requested.
+
+        It leaves out other departments' records, those that have not begun by then, and those with their own change or
+        end.
+        """
         rows = self.model.objects.filter(activity=request.activity_id)
         busy = rows.filter(under_way() | end_in_effect()).values(self.identity)
         rows = rows.exclude(**{f"{self.identity}__in": busy}).filter(valid_from__isnull=False, is_superseded=False)
@@ -420,7 +449,10 @@ class Sheets(Timeline):
         return {route: f"{route.label}　{words}" for route, words in offered.items() if route != Route.CONSULTATION}
 
     def end_with(self, request: Version, rows: Sequence[Version], on: date, route: str, actor: Actor) -> None:
-        """The request was approved with them, so their proposal is accepted as it is made."""
+        """End the records `rows` together with the abolished activity, through a new proposal that is accepted at once.
+
+        It needs no review, because the abolition request was approved with these records.
+        """
         action, reason = "end_activity_records", request.end_reason
         proposal = Proposal(title=f"{request.name}の廃止に伴う記録の終了"[:200], department=request.department)
         proposal.store_as(actor, action=action, reason=reason, token=uuid4(), source_note="業務の廃止と一括して手続")
@@ -433,7 +465,7 @@ class Sheets(Timeline):
             "actor": actor,
             "action": "abolish_activity",
             "reason": reason,
-        }  # whose notice stands for both
+        }  # the abolition's notice covers the ends too
         submissions = request.history.filter(action__in=["submit_activity", "approve_activity"])
         submitted_on = timezone.localdate(submissions.latest("history_id").history_date)
         move(proposal, status, form_date=submitted_on, records=[], **write)

@@ -31,7 +31,7 @@ from registry.records.sheets.data_categories import UNCONFIRMED
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 
 _DAY = cast(Field, StartTransform.output_field)
-_NAMED = 40  # characters of 委託内容 that stand for a missing 件名
+_NAMED = 40  # characters of the work description (委託内容) used in place of a missing subject (件名)
 
 
 def _council(record: Any) -> str:
@@ -43,7 +43,7 @@ def _council(record: Any) -> str:
 
 
 def _period(record: Any, began: PartialDate | None = None) -> str:
-    """An end or another partner cuts the printed period short."""
+    """Return the record's period as text, cut short if the record was ended or its partner replaced."""
     over = getattr(record, "turn_ends", None)
     if over and over <= (record.period_to.end or date.max):
         first = began or record.period_from or record.continues_from
@@ -55,7 +55,10 @@ def _period(record: Any, began: PartialDate | None = None) -> str:
 
 
 def _shown_period(record: RecordVersion) -> str:
-    """「R9.2.15から」 alone would read as the day on which the contract began."""
+    """Return the period text for lists, which shows or marks that the version is a change or a renewal.
+
+    A change's own start, such as 「R9.2.15から」, would otherwise read as the start of the contract.
+    """
     if began := getattr(record, "period_began", None):
         return _period(record, began)
     if getattr(record, "is_renewal", False):
@@ -65,7 +68,7 @@ def _shown_period(record: RecordVersion) -> str:
 
 
 def _first_day(kind: RecordKind) -> Coalesce:
-    """Return the day on which the period began, which for a change may be before its own."""
+    """Return an expression for the day on which the record's period began, which may precede a change's own start."""
     began = NullIf("linked_on__start" if kind is LINKAGE else "period_began__start", Value(""))
     of_change = Case(When(replaces__isnull=False, valid_from__isnull=False, then=began), output_field=_DAY)
     return Coalesce(of_change, Cast("valid_from", CharField()), output_field=_DAY)
@@ -90,7 +93,7 @@ def _department(label: str, field: str = "department_name") -> Column:
 _NUMBER = Column(
     "業務登録番号", lambda record: record.activity and record.activity.number, "num", expression="activity__number"
 )
-# By its first day; both fields of the sheet are blank but one.
+# Sorted by the first day. Only one of the record's two start fields is ever filled.
 _PERIOD = Column(
     "期間", _shown_period, "num", export_value=lambda record: _period(record, record.period_began),
     expression=Coalesce(
@@ -141,7 +144,10 @@ COLUMNS = {
 
 
 def columns_on(kind: RecordKind, day: date) -> list[Column]:
-    """Return COLUMNS with the departments of `day`, as `with_holders` reads them, in place of the printed ones."""
+    """Return the list columns of `kind`, showing the departments responsible on `day` instead of the printed names.
+
+    The rows must be annotated by `with_holders`.
+    """
     present = {
         "department_name": ("holder_name", holder_name),
         "providing_department_name": ("provider_name", provider_name),
@@ -156,7 +162,7 @@ def columns_on(kind: RecordKind, day: date) -> list[Column]:
     return columns
 
 
-# By group, the fields that can be asked about; each kind offers those that it has.
+# The optional columns' fields, by group. Each record kind offers those that it has.
 _ASKED = {
     "内容": ("purpose", "work", "linkage_form", "ground_law", "foreign_country", "volume", "consultation_number"),
     "個人情報": ("items", "provided_items", "received_items", "media", "protection"),
@@ -216,7 +222,10 @@ FIELDS = {
 
 
 def notes_column(notes: Callable[[Any], list[str]]) -> Column:
-    """注意事項, a line each. A column of its own, so that the other cells of a file keep their released values."""
+    """Return the notes column (注意事項), which shows each text from `notes(row)` on its own line.
+
+    It is a separate column so that the other cells of an export keep the values of earlier releases.
+    """
 
     def line(text: str) -> SafeString:
         return chip(text, "warn") if text == late_filings.MARK else format_html('<span class="two">{}</span>', text)
@@ -244,7 +253,7 @@ NOTES = notes_column(_notes)
 
 
 def state_on(day: date) -> Column:
-    """状態 on `day`, with the last day of a record that is over."""
+    """Return the status column (状態) as of `day`, which adds the last day for a record that has ended."""
 
     def parts(record: Any) -> tuple[str, str, str]:
         code, words = state_of(record, day)

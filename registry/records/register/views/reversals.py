@@ -1,4 +1,4 @@
-"""Pages for the withdrawal of a consent and for the undos on one record, and which of them its page offers."""
+"""Views for withdrawing a consent and undoing steps on a record, and the logic for which of them its page shows."""
 
 from collections.abc import Collection, Iterable
 from datetime import date
@@ -20,7 +20,7 @@ from registry.records.states import Status
 
 
 def actions_of(record: Any) -> tuple[str, ...]:
-    """Those that the state of `record` leaves possible; the permission table is asked about these alone."""
+    """Return the undo and consent actions that the record's state allows. Only these need a permission check."""
     is_use = kind_of(record) is OUT_OF_PURPOSE
     possible = {
         "undo_record_removal": record.status == Status.WITHDRAWN and record.proposal.status == Status.DRAFT,
@@ -36,7 +36,10 @@ def actions_of(record: Any) -> tuple[str, ...]:
 
 
 def offered(record: Any, allowed: Collection[str], entries: Iterable[HistoryEntry], today: date) -> set[str]:
-    """Those of the `allowed` actions that have something to act on; `entries` is the record's history."""
+    """Return the `allowed` undo and consent actions that have something to act on.
+
+    `entries` is the record's history.
+    """
     found, taken = set(allowed) & set(actions_of(record)), {entry.action for entry in entries}
     for undo, step in reversals.FILLED_BY.items():
         if undo in found and not (step in taken and reversals.filled_in(record, undo)):

@@ -1,11 +1,11 @@
-"""Which field of a sheet a sentence about it belongs to."""
+"""Maps a validation message about a record to the field that it concerns."""
 
 import re
 from typing import Any
 
 from registry.records.sheets.kinds import kind_of
 
-# The services refuse in sentences. The first entry whose words occur, and whose field the sheet has, holds.
+# The services report errors as sentences. The first entry whose pattern matches, and whose field the record has, wins.
 _SUBJECTS = (
     ("要配慮個人情報は", "sensitive_data"),
     ("特定個人情報は「", "number_data"),
@@ -28,14 +28,16 @@ _SUBJECTS = (
 
 
 def field_of_problem(record: Any, sentence: str) -> str:
-    """The field that a contradiction or a remark speaks of; the others are about the period."""
+    """Return the name of the record field that an error or warning sentence is about, by default its
+    start date field.
+    """
     editable = kind_of(record).editable
     named = (name for words, name in _SUBJECTS if name in editable and re.search(words, sentence))
     return next(named, "") or start_field(record)
 
 
 def start_field(record: Any) -> str:
-    """The field of its first day."""
+    """Return the name of the field that contains the record's start date."""
     if "linked_on" in kind_of(record).editable:
         return "changed_on" if record.is_change else "linked_on"
     return "continues_from" if record.continues_from and not record.period_from else "period_from"

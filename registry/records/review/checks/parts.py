@@ -1,4 +1,4 @@
-"""The parts that the rules miss: how an editor asks for each, and where it is written if not where its rule says."""
+"""The items that the checks can report as missing from a record: their hints, labels and places in the editor."""
 
 from typing import NamedTuple
 
@@ -6,11 +6,15 @@ from registry.records.review.checks.reading import Facet
 
 
 class MissingPart(NamedTuple):
-    """`gloss` uses words that the rule recognises, so that following it settles the warning."""
+    """How to prompt for an item that a check finds missing.
+
+    `gloss` is a hint in words that the rule recognises, so that following it clears the warning. `facet` is where the
+    item is written, if not where its rule says.
+    """
 
     gloss: str = ""
     facet: Facet | None = None
-    # Shown in place of the part's key, which is in the digests of stored answers and so cannot be reworded.
+    # Shown instead of the part's key, which is in the digests of stored answers and so cannot be reworded.
     label: str = ""
 
 
@@ -38,12 +42,15 @@ PARTS = {
 
 
 def label_of(part: str) -> str:
-    """What a screen calls it."""
+    """Return the on-screen label of the missing part with this key."""
     return PARTS.get(part, MissingPart()).label or part
 
 
 def request_for(parts: list[str]) -> str:
-    """「選定条件（プライバシーマーク等）、誓約書を記入してください。」."""
+    """Return the sentence that asks the user to fill in the missing `parts`.
+
+    For example: 「選定条件（プライバシーマーク等）、誓約書を記入してください。」
+    """
     glosses = {label_of(name): PARTS.get(name, MissingPart()).gloss for name in parts if name != CLAUSES}
     written = "、".join(f"{name}（{gloss}）" if gloss else name for name, gloss in glosses.items())
     attach = "契約に付す特記事項を添付してください。" if CLAUSES in parts else ""

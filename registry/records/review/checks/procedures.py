@@ -1,4 +1,4 @@
-"""F13: a sheet that the answers call for, by whichever way the proposal was begun."""
+"""Check F13: warns when a record's answers require another kind of record, however the proposal was created."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -19,7 +19,7 @@ CODE = "F13"
 _LINE = r"LGWAN|(?<!電話)回線"
 _CLOUD = r"クラウド|SaaS"
 _DENIED = r"ない|ません|せず|禁止|禁ず|不可"
-# By the kind of sheet: the field that a finding is shown at, and the words that answer for one written in the editor.
+# Record kind -> the field at which a finding is shown, and the keywords that stand in for an answer in free text.
 _SAID_IN = {
     OUTSOURCING.code: ("media", f"{_LINE}|{_CLOUD}"),
     LINKAGE.code: ("linkage_form", _CLOUD),
@@ -32,14 +32,16 @@ REASONS = {
 
 
 def chosen_for(record: RecordVersion) -> list[RecordKind]:
-    """The kinds of sheets that its choices make necessary."""
+    """Return the other record kinds that the record's selected interview choices require."""
     asked = (one for one in questions_of(record) if one.called_kinds)
     chosen = (one.choices[code] for one in asked for code in one.answer(record) if code in one.choices)
     return [KINDS[one.calls_for] for one in chosen if one.calls_for]
 
 
 def called_for(record: RecordVersion) -> Iterator[RecordKind]:
-    """The kinds of sheets that its answers, or else its texts, make necessary."""
+    """Yield the other record kinds that the record's selected choices require or, failing those, its
+    free text implies.
+    """
     yield from chosen_for(record)
     for question in (one for one in questions_of(record) if one.called_kinds):
         answer = question.answer(record)
@@ -54,7 +56,9 @@ def _speaks_of_it(record: RecordVersion, own: str) -> bool:
 
 
 def _is_filed(kind: RecordKind, record: RecordVersion) -> bool:
-    """Whether another proposal has that sheet for the same business and partner, still running when this begins."""
+    """Return whether a record of `kind` for the same activity and partner exists, and still runs when
+    `record` begins.
+    """
     if kind is OUTSOURCING and getattr(record, "over_outsourcing_id", None):
         return True
     names = ("activity_id", "activity_name", "partner_id", "partner_name")
@@ -68,7 +72,7 @@ def _is_filed(kind: RecordKind, record: RecordVersion) -> bool:
 
 
 def is_missing(kind: RecordKind, record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
-    """Whether a sheet that `record` calls for is neither among `records`, those of its proposal, nor in another."""
+    """Return whether a record of `kind` that `record` requires is in neither its proposal (`records`) nor another."""
     is_beside = any(kind_of(one) is kind and not one.is_end for one in records)
     return not is_beside and features.is_on(kind.code) and not _is_filed(kind, record)
 

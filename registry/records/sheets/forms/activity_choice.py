@@ -1,4 +1,4 @@
-"""A sheet's 業務 is chosen from its department's list, which gives the number and the name."""
+"""The form field for choosing a record's activity (業務) from its department's list, which supplies number and name."""
 
 from copy import copy
 from functools import cache, partial
@@ -16,14 +16,17 @@ UNREGISTERED = "new"
 
 
 def offer_activities(form: forms.ModelForm) -> None:
-    """Put the list in the place of the typed number. The name is typed only for an unregistered activity."""
+    """Replace the form's activity number field with a select of activities.
+
+    The name is entered only for an unregistered activity.
+    """
     record = form.instance
     if record.activity_id:
         form.initial.update(activity=str(record.activity_id), activity_name="")
     elif record.activity_name:
         form.initial["activity"] = UNREGISTERED
     del form.fields["activity_number"]
-    # A filing's page builds the form of each commented cell, and shows none of these lists.
+    # Load the choices lazily: a filing's page builds the form of each commented cell, and shows none of these lists.
     choices = cache(partial(_choices, copy(record)))
     form.fields["activity"] = forms.ChoiceField(label="業務", choices=choices, required=False)
 
@@ -35,7 +38,10 @@ def _choices(record: RecordVersion) -> list[tuple[str, str]]:
 
 
 def _offered(record: RecordVersion) -> list[ActivityVersion]:
-    """The sheet's own activity stays in the list, also when it has ended or gone to another department."""
+    """Return the activities that can be chosen for the record: its department's, and the one it already has.
+
+    The record's own activity is listed even if it has ended or moved to another department.
+    """
     owner = record.proposal.owner
     departments = with_successors(owner) if owner.valid_to else {owner.pk}
     nameable = ActivityVersion.objects.nameable(timezone.localdate()).filter(department__in=departments)
@@ -53,7 +59,7 @@ def _label(version: ActivityVersion) -> str:
 
 
 def activity_values(record: RecordVersion, choice: str, typed_name: str) -> dict[str, object]:
-    """Return the link, the number and the name for a valid choice. Without one, the link stays."""
+    """Return the record's activity link, number and name for a validated `choice`. A blank choice keeps the link."""
     if choice in ("", UNREGISTERED):
         if choice == "" and record.activity_id:
             typed_name = typed_name or record.activity_name

@@ -1,4 +1,4 @@
-"""The form with all fields of each kind of record."""
+"""Maps each record kind to the form with all of its fields."""
 
 from registry.records.sheets.forms.linkage import LinkageForm
 from registry.records.sheets.forms.out_of_purpose import OutOfPurposeForm

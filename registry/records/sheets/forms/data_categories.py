@@ -1,4 +1,7 @@
-"""The two questions on 要配慮個人情報 and 特定個人情報, in a sheet's form and on a page of their own."""
+"""The form questions on sensitive information (要配慮個人情報) and My Number data (特定個人情報).
+
+They appear in a record's form and on a page of their own.
+"""
 
 from typing import Any
 
@@ -17,7 +20,9 @@ _HELP = {
 
 
 def ask_for_categories(form: Any) -> None:
-    """Offer 未確認 beside the answers, and explain the terms."""
+    """Give the form's sensitive data and My Number fields an "unconfirmed" (未確認) choice and
+    explanatory help text.
+    """
     for name in FIELDS:
         field = form.fields[name]
         field.choices = [("", UNCONFIRMED), *_CHOICES[name]]
@@ -25,7 +30,10 @@ def ask_for_categories(form: Any) -> None:
 
 
 def show_suggestions(form: Any, record: Any) -> None:
-    """Under each question that is still open. It costs a query, so only a form that is drawn gets them."""
+    """Append the suggested answer to the help text of each data category question that the record has not answered.
+
+    It costs a query, so call it only for a form that will be rendered.
+    """
     unanswered = [name for name in FIELDS if not getattr(record, name)]
     suggested = suggestions(record) if unanswered else {}
     for name in unanswered:
@@ -33,7 +41,9 @@ def show_suggestions(form: Any, record: Any) -> None:
 
 
 class DataCategoriesForm(OptimisticLockForm):
-    """要配慮個人情報・特定個人情報の確認."""
+    """The form that confirms whether a record has sensitive information (要配慮個人情報) or My Number data
+    (特定個人情報).
+    """
 
     sensitive_data = forms.ChoiceField(label="要配慮個人情報", required=False)
     number_data = forms.ChoiceField(label="特定個人情報", required=False)

@@ -1,4 +1,4 @@
-"""A department's answers on 要配慮個人情報 and 特定個人情報, for a record that is no longer a draft."""
+"""The service that stores a non-draft record's answers on sensitive information and My Number data."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -30,7 +30,11 @@ def _printed(record: Any) -> str:
 def confirm_data_categories(
     record: RecordVersion, *, sensitive_data: str, number_data: str, lock: int, actor: Actor
 ) -> RecordVersion:
-    """Set both answers, unless an approved sheet would print otherwise. Raises StaleEdit, ValidationError."""
+    """Save whether the record has sensitive information and My Number data, and copy the answers to its later versions.
+
+    Raises ValidationError if that would change what an approved sheet prints, DomainError if nothing changes, and
+    StaleEdit.
+    """
     record = locked_record(record, actor, ACTION)
     record.check_lock(lock)
     before, printed = columns_of(record), _printed(record)
@@ -46,7 +50,10 @@ def confirm_data_categories(
 
 
 def _carry_into_coming(record: Any, names: list[str], before: Mapping[str, Any], actor: Actor) -> RecordVersion:
-    """Versions that are accepted for a later day began as copies too. Returns the last one that took the answers."""
+    """Copy changed answers to the record's accepted future versions that still have the old ones.
+
+    Return the last version that took them, or `record` if none did.
+    """
     coming = record.replaced_by.select_for_update().filter(valid_from__gt=timezone.localdate()).first()
     if coming is None or not (same := [name for name in names if getattr(coming, name) == before[name]]):
         return record  # type: ignore[no-any-return]

@@ -1,4 +1,4 @@
-"""The page on which a department says whether a record handles 要配慮個人情報 and 特定個人情報."""
+"""The page where a department states whether a record has sensitive information or My Number data."""
 
 from registry.records.proposals.views.base import RecordFormView
 from registry.records.sheets.forms.data_categories import DataCategoriesForm
@@ -6,7 +6,7 @@ from registry.records.sheets.services import data_categories
 
 
 class ConfirmDataCategoriesView(RecordFormView):
-    """For a record that has been accepted or migrated; a draft says it in its editor."""
+    """The view that confirms the data categories of an accepted or migrated record. A draft sets them in its editor."""
 
     form_class = DataCategoriesForm
     form_takes = {"record": "object"}

@@ -1,4 +1,7 @@
-"""A survey's figures are the department's own answer, so a correction (正誤) of the record does not rewrite them."""
+"""Handles the effect of a record's correction (正誤) on surveys.
+
+A survey's figures are the department's own answer, so a correction does not rewrite them.
+"""
 
 from django.utils import timezone
 
@@ -14,7 +17,10 @@ from registry.records.surveys.surveys import KINDS_ASKED, was_in_force
 
 
 def announce_correction(record: RecordVersion) -> None:
-    """Notify the office, including whoever corrected it, and the department of each submitted answer about it."""
+    """Notify the office and the department that the record's correction does not change its submitted survey answers.
+
+    There is one notice per answer, and the user who made the correction gets it too.
+    """
     kind, today = kind_of(record), timezone.localdate()
     if kind not in KINDS_ASKED:
         return
@@ -30,7 +36,10 @@ def announce_correction(record: RecordVersion) -> None:
 
 
 def follow_period(record: RecordVersion, write: WriteContext) -> None:
-    """Count a record only in the surveys of years in which it was in force, closed ones too. The answers stay."""
+    """Update the record's survey rows, so that it counts only for the years in which it was in force.
+
+    Closed surveys are included. The answers are kept.
+    """
     kind = kind_of(record)
     if kind not in KINDS_ASKED:
         return

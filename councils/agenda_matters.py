@@ -1,4 +1,7 @@
-"""Offers the agenda the report on 業務, and one on each proposal that was called off after the council had heard it."""
+"""Registers two kinds of agenda matter: the report on activities (業務), and reports on cancelled proposals.
+
+A proposal is reported if it was cancelled after the council had heard it.
+"""
 
 from collections.abc import Sequence
 from datetime import date, datetime
@@ -18,7 +21,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.result_cache import CONSTANT_TABLES
 from registry.records.models import Proposal
 
-CONSTANT_TABLES.add(MigrationRecorder.Migration._meta.db_table)  # or the home would not keep its tasks
+CONSTANT_TABLES.add(MigrationRecorder.Migration._meta.db_table)  # otherwise the home page could not cache its tasks
 
 register(ActivityReport)
 
@@ -42,7 +45,10 @@ class CalledOffProposal(Matter):
 
     @classmethod
     def offered(cls, day: date, *, also_listed: bool) -> list[Matter]:
-        """A proposal is offered again when another of its sheets is called off, once its open report has a result."""
+        """Return the proposals with recent cancellations that have not been reported to the council yet.
+
+        A proposal is listed again when another of its records is cancelled, once its open report has a result.
+        """
         rows = cls.rows(day)
         if not also_listed:
             rows = rows.filter(~Exists(open_items(cls.code, OuterRef("pk"))))
@@ -61,7 +67,7 @@ class CalledOffProposal(Matter):
 
     @classmethod
     def _listed_at(cls, *, only_settled: bool) -> dict[int, datetime]:
-        """Return when each proposal's last report was put on an agenda, unless it was put off."""
+        """Return a dict from proposal pk to when its last report was put on an agenda, ignoring deferred reports."""
         items = AgendaItem.objects.filter(matter_kind=cls.code, is_removed=False)
         items = items.exclude(outcome__result=Result.CONTINUED, outcome__is_undone=False)
         if only_settled:
@@ -74,7 +80,11 @@ class CalledOffProposal(Matter):
         return self.events[0].day
 
     def is_task(self, last_met_on: date) -> bool:
-        """Before the upgrade that brought these reports, the council was told outside the application."""
+        """Return whether the report is a task, which it is unless the cancellation predates the upgrade that added
+        these reports.
+
+        Before that upgrade, the council was informed outside the application.
+        """
         upgrade = MigrationRecorder.Migration.objects.filter(app="councils", name="0013_council_letters")
         return not upgrade.filter(applied__gt=self.events[-1].at).exists()
 

@@ -1,4 +1,4 @@
-"""The module of the council's meetings."""
+"""Declares council meetings as a feature that a municipality can switch off."""
 
 from councils.models import Meeting, MeetingStatus
 from nerima_core.organization.features import Module, register

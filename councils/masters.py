@@ -1,4 +1,4 @@
-"""The masters of the councils."""
+"""Registers the councils' master data pages (マスタ管理): bodies, their rules, terms and outcome phrases."""
 
 from django.urls import reverse
 

@@ -1,4 +1,4 @@
-"""What of a council can be struck out."""
+"""Declares which council rows can be struck out (取消し) when registered by mistake, and what is deleted with them."""
 
 from django.db.models import Model, Q
 
@@ -30,9 +30,10 @@ TERM = StrikeOut(
     "会議のある期の番号や期間の誤りは、管理者がマスタ管理で訂正します。",
     ways_out={models.Appointment: _APPOINTED},
 )
-# Being on a meeting's list is no use of the seat yet; an absence counts in the quorum of a meeting that is over.
+# Merely being on a meeting's list does not put an appointment in use. An absence does once the meeting is over, because
+# it counts toward the quorum.
 _IS_OVER = Q(meeting__status=models.MeetingStatus.CLOSED)
-_IS_UNRECORDED = Q(came=None, meeting__replies_due_on=None)  # nobody comes to a written meeting
+_IS_UNRECORDED = Q(came=None, meeting__replies_due_on=None)  # nobody attends a meeting held in writing
 _NOT_COUNTED = Q(replied_on=None) & (_IS_UNRECORDED | (Q(came=None) | Q(came=False)) & ~_IS_OVER)
 APPOINTMENT = StrikeOut(
     "strike_out_appointment",
@@ -92,7 +93,10 @@ def _refusal_of_meeting(pk: int) -> str:
 
 
 def _seats_of_import(pk: int) -> list[Model]:
-    """Those that the import added to the roster, between the meeting and its minutes, and that nothing else uses."""
+    """Return the appointments that the import of this meeting created and that no other meeting's attendance uses.
+
+    They are recognised by having been created between the meeting and its minutes.
+    """
     began = models.Meeting.history.filter(id=pk, history_type="+").values("history_date")[:1]
     ended = models.Minutes.history.filter(meeting=pk, history_type="+").values("history_date")[:1]
     added = models.Appointment.history.filter(history_type="+", history_date__gte=began, history_date__lte=ended)
@@ -108,7 +112,7 @@ def _papers_of_meeting(pk: int) -> list[Model]:
     return [*Dispatch.objects.filter(asked, status=Status.DRAFT), *kept]
 
 
-# An import only links a proposal that was decided before; the meeting may have been used for others since.
+# An import only links proposals that were already decided, but the meeting may have been used for others since.
 _ONLY_LINKED = Q(proposal__status__in=[*SETTLED, REJECTED]) & ~(_HAS_OUTCOME & Q(outcome__moved_file=True))
 IMPORTED_MEETING = StrikeOut(
     "strike_out_meeting",

@@ -1,4 +1,4 @@
-"""The tasks of the 審議会. Each subject declares its own."""
+"""Collects the council's (審議会) home page tasks, which each subject package declares."""
 
 from councils.agenda import tasks as agenda
 from councils.amendments import tasks as amendments
@@ -8,7 +8,7 @@ from councils.meetings import tasks as meetings
 from councils.members import tasks as members
 from councils.minutes import tasks as minutes
 
-# Importing them registers them.
+# Importing these modules registers their tasks.
 __all__ = [
     "agenda",
     "amendments",

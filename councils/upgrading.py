@@ -1,4 +1,4 @@
-"""Updates the rows of earlier releases through the audit trail, which a migration cannot write."""
+"""Upgrades council rows from earlier releases after `migrate`, since a migration cannot write the audit trail."""
 
 import logging
 from typing import Any
@@ -20,7 +20,7 @@ logger = logging.getLogger("councils.upgrading")
 
 
 def after_migrate(using: str, **kwargs: Any) -> None:
-    """Receiver of `post_migrate`."""
+    """Handle `post_migrate`: upgrade the council's search documents and agenda items from earlier releases."""
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     _renew_search_documents()
@@ -28,15 +28,15 @@ def after_migrate(using: str, **kwargs: Any) -> None:
         link_presenters()
         mark_dropped_items()
         mark_coming_closed_pages()
-    except WrongKeys:  # a restore is rehearsed without the municipality's keys
+    except WrongKeys:  # a restore may be rehearsed without the municipality's keys
         logger.warning("鍵が合わないため、審議会の議題は更新していません。鍵を設定して migrate を実行してください。")
 
 
 @transaction.atomic
 def link_presenters() -> None:
-    """Give each item whose 説明担当課 is only text its presenters. The printed line stays as it is.
+    """Create Presenter rows for agenda items whose presenter (説明担当課) is only text. The printed text is unchanged.
 
-    Newer items have their rows already, so words that were typed for an outside body are never linked.
+    Newer items already have their rows, so text entered for an outside body is never linked.
     """
     items = list(AgendaItem.objects.exclude(presenter="").filter(presenters=None).select_related("meeting", "proposal"))
     if not items:
@@ -47,7 +47,7 @@ def link_presenters() -> None:
         for position, row in enumerate(matcher.match(item.presenter, item.meeting.held_on, is_closed=item.is_closed)):
             row.item = item
             row.position = position
-            # The proposal's owner reads the item anyway, so it is meant even if another department has its name.
+            # The proposal's owner can read the item anyway, so choose it even if another department has the same name.
             if row.department is None and item.proposal and item.proposal.owner.name == row.name:
                 row.department = item.proposal.owner
             rows.append(row)
@@ -56,7 +56,10 @@ def link_presenters() -> None:
 
 @transaction.atomic
 def mark_dropped_items() -> None:
-    """Mark the items that a cancellation removed. Earlier releases recorded that only by its request and its reason."""
+    """Set `is_dropped` on agenda items that were removed by their meeting's cancellation.
+
+    Earlier releases recorded that only through the request id and reason in the audit trail.
+    """
     cancellations = Meeting.history.filter(action="cancel_meeting")
     steps = set(cancellations.values_list("id", "request_id", "history_change_reason"))
     for item in AgendaItem.objects.filter(is_removed=True, is_dropped=False, meeting__in=cancellations.values("id")):
@@ -67,7 +70,9 @@ def mark_dropped_items() -> None:
 
 
 def mark_coming_closed_pages() -> None:
-    """Let the packets of meetings that are not over mark their closed pages, as those of new meetings do."""
+    """Set `marks_closed_pages` on upcoming meetings' items, so that their packets label non-public pages as new ones
+    do.
+    """
     items = list(AgendaItem.objects.filter(marks_closed_pages=False, is_removed=False, meeting__status__in=AHEAD))
     for item in items:
         item.marks_closed_pages = True
@@ -75,7 +80,10 @@ def mark_coming_closed_pages() -> None:
 
 
 def _renew_search_documents() -> None:
-    """Earlier releases let all staff find closed speech, and papers that were back in their department."""
+    """Rebuild the search documents of agenda items and minutes that earlier releases made too widely searchable.
+
+    Those releases let all staff find closed-session speech, and papers that were back in their department.
+    """
     papers = MeetingPaper.objects.exclude(paper=None)
     closed = papers.exclude(paper__is_removed=False, paper__proposal__status__in=BEFORE_THE_COUNCIL)
     writing.renew_stored(KIND, closed.values("item"))

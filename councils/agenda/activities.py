@@ -1,4 +1,4 @@
-"""Offers a body the 業務 that were registered, changed or abolished and that it has not been told of."""
+"""The agenda matter that reports to a council body the activities (業務) registered, changed or abolished."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -29,12 +29,18 @@ class ActivityEvent:
 
     @property
     def key(self) -> str:
-        """It does not name the version, which a later change may replace with a copy."""
+        """A key that identifies the event by kind, activity and date.
+
+        It omits the version, which a later change may replace with a copy.
+        """
         return f"{self.kind}:{self.version.activity_id}:{self.day.isoformat()}"
 
 
 def events_between(first: date, last: date) -> list[ActivityEvent]:
-    """Return them as the yearly report counts them: neither a 組織改正 nor a 移行 is one."""
+    """Return the activity registrations, changes and abolitions from `first` to `last` inclusive, by date.
+
+    As in the annual report, a reorganization (組織改正) or a migration (移行) does not count.
+    """
     days = (first, last)
     began = Q(valid_from__range=days, moved=False, is_migrated=False)
     versions = ActivityVersion.objects.filter(began | Q(abolished_on__range=days), status=ActivityStatus.REGISTERED)
@@ -49,7 +55,10 @@ def events_between(first: date, last: date) -> list[ActivityEvent]:
 
 
 class ActivityReport(Matter):
-    """A report belongs to a body. Its item stores the events that it lists, so a late entry is reported next."""
+    """An agenda matter that reports to one council body the activity events that it has not heard yet.
+
+    The agenda item stores the events that it lists, so an event entered late goes into the next report.
+    """
 
     code = "activities"
     page = "activity_list"
@@ -80,7 +89,7 @@ class ActivityReport(Matter):
 
     @classmethod
     def of(cls, body: Body, day: date) -> Self:
-        """Return what is unreported on `day`."""
+        """Build the report of the activity events up to `day` that have not been reported to `body`."""
         reported = cls._reported(body)
         events = events_between(body.hears_activities_from or day, day)
         return cls(body, [event for event in events if event.key not in reported], day)
@@ -128,7 +137,10 @@ class ActivityReport(Matter):
 
 
 def newer_report(item: AgendaItem, meeting: Meeting) -> ActivityReport | None:
-    """Return the report as it would be made today, if the item lists other events and the packet is not settled."""
+    """Return an up-to-date activity report if the agenda item lists different events, otherwise None.
+
+    Also return None once the meeting's packet has been finalized.
+    """
     if item.matter_kind != ActivityReport.code or meeting.body.hears_activities_from is None:
         return None
     if meeting.distributions.filter(paper=None).exists():
@@ -139,6 +151,6 @@ def newer_report(item: AgendaItem, meeting: Meeting) -> ActivityReport | None:
 
 def _table_row(event: ActivityEvent) -> str:
     version = event.version
-    # A row whose first cell is empty would go on in the row above.
+    # A row with an empty first cell would be read as a continuation of the row above.
     cells = [version.activity.number or "番号なし", version.name, version.department.name, format_date(event.day)]
     return BAR.join(" ".join(cell.replace(BAR, "／").split()) for cell in cells)

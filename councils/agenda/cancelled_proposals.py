@@ -1,4 +1,4 @@
-"""Finds what was called off after the council had heard it. The audit trail says when and why."""
+"""Finds proposals and records that were cancelled after the council had heard them, with when and why."""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -29,11 +29,13 @@ class CallOff:
 
 
 def proposals() -> QuerySet[Proposal]:
-    """Return those with a sheet that was called off, and those that were withdrawn during their 継続審議."""
+    """Return the proposals with a record cancelled after the council heard it, or withdrawn while
+    deferred (継続審議).
+    """
     items = AgendaItem.objects.filter(is_removed=False, proposal__status=Status.WITHDRAWN)
     deferred = Q(outcome__result=Result.CONTINUED, outcome__is_undone=False)
     condition = Q(pk__in=items.filter(deferred, block__kind=BlockKind.CONSULTATION, point="").values("proposal"))
-    # On an agenda that has it again, the council hears of the withdrawal as that item's result.
+    # If the proposal is on an agenda again, the council learns of the withdrawal from that item's result.
     condition &= ~Q(pk__in=items.exclude(deferred).values("proposal"))
     for kind in KINDS.values():
         condition |= Q(pk__in=kind.model.objects.filter(_HEARD_AND_CALLED_OFF).values("proposal"))
@@ -41,7 +43,10 @@ def proposals() -> QuerySet[Proposal]:
 
 
 def call_offs_of(keys: Collection[int], at: datetime | None = None) -> dict[int, list[CallOff]]:
-    """Return them by proposal as they stand, or stood `at` a moment, with one query for each kind of record."""
+    """Return a dict from proposal pk to its cancellations, currently or as of the moment `at`.
+
+    It takes one query for the proposals and one for each kind of record.
+    """
     written = Q(history_date__lte=at) if at else Q()
     found = defaultdict(list)
     for entry in _beginnings(Proposal.history.filter(written, id__in=keys), Q(status=Status.WITHDRAWN)):
@@ -55,7 +60,7 @@ def call_offs_of(keys: Collection[int], at: datetime | None = None) -> dict[int,
 
 
 def was_undone(item: AgendaItem) -> bool:
-    """Say whether the item reports a call-off that has been undone since it was put on the agenda."""
+    """Return whether the agenda item reports a cancellation that has been undone since it was put on the agenda."""
     if item.matter_kind != MATTER_KIND or item.matter_row is None:
         return False
     key = item.matter_row
@@ -65,7 +70,9 @@ def was_undone(item: AgendaItem) -> bool:
 
 
 def _beginnings(trail: QuerySet, state: Q) -> QuerySet:
-    """Return the entries since which their rows have been in `state` without a break."""
+    """Return, for each row currently in `state`, the history entry since which it has been in that state without a
+    break.
+    """
     left_again = trail.filter(~state, id=OuterRef("id"), history_id__gt=OuterRef("history_id"))
     lasting = trail.filter(state, ~Exists(left_again)).order_by()
     return trail.filter(history_id__in=lasting.values("id").annotate(first=Min("history_id")).values("first"))

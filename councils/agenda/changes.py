@@ -1,4 +1,4 @@
-"""What has changed in the proposals and the organization since the items were put on an agenda."""
+"""Finds agenda item fields that are outdated because a proposal or the organization has changed since."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -16,13 +16,15 @@ from registry.records.states import Status
 _LABELS = {"presenter": "説明担当課", "title": "件名", "proposal": "案件", "matter_keys": "対象の業務"}
 _agenda = request_cached(read)
 
-type ProposalTrail = set[tuple[int, str, int]]  # each proposal's key with every title and department that it has had
+# (proposal pk, title, department pk) for every title and department that a proposal has had
+type ProposalTrail = set[tuple[int, str, int]]
 
 
 def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[tuple[AgendaItem, str, str]]:
-    """(Item, field, present value), until the meeting opens; `parts` is its agenda, if read already.
+    """Return (item, field, current value) for each outdated agenda item field, or [] once the meeting has opened.
 
-    Words that the proposal once had were copied from it; any others were typed, and stay.
+    `parts` is the meeting's agenda, if already loaded. A value that the proposal once had counts as copied from it; any
+    other was entered by a user and is kept.
     """
     if meeting.status not in (MeetingStatus.PREPARING, MeetingStatus.CONVENED):
         return []
@@ -55,7 +57,7 @@ def _outdated_fields(meeting: Meeting, items: tuple[AgendaItem, ...]) -> list[tu
 
 
 def present_presenters(item: AgendaItem, day: date) -> list[Presenter]:
-    """Return the presenters that the item gets when the agenda is updated. Does not save."""
+    """Return the presenters that the agenda item would get if the agenda were updated for `day`. Does not save."""
     return _updated_presenters(item, presenters_of(item), _proposal_trail([item]), day)
 
 
@@ -67,7 +69,10 @@ def _proposal_trail(items: Sequence[AgendaItem]) -> ProposalTrail:
 def _updated_presenters(
     item: AgendaItem, stored: Sequence[Presenter], trail: ProposalTrail, day: date
 ) -> list[Presenter]:
-    """Rename the departments as of `day`. A sole presenter that was copied from the proposal moves with it."""
+    """Return the item's presenters with their departments' names as of `day`.
+
+    A sole presenter that was copied from the proposal is replaced by the proposal's current department.
+    """
     if item.proposal and len(stored) == 1 and stored[0].department_id != item.proposal.department_id:
         former = {department for key, _, department in trail if key == item.proposal_id}
         if stored[0].department_id in former:
@@ -78,7 +83,7 @@ def _updated_presenters(
 def agenda_changes(
     meeting: Meeting, parts: Sequence[Part] | None = None, *, hidden: Collection[int] = ()
 ) -> list[ChangedFact]:
-    """`outdated_fields`, to be shown; not those of the items whose keys are `hidden`."""
+    """Return the meeting's outdated agenda fields as ChangedFacts for display, except for the item pks in `hidden`."""
     return [
         ChangedFact(f"議題「{item}」の{_LABELS[name]}", _before(item, name), value)
         for item, name, value in outdated_fields(meeting, parts)

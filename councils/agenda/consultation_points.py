@@ -1,4 +1,7 @@
-"""Says which items can become a 諮問 on a point of their proposal (法129条), and which point is still open."""
+"""Queries for consulting the council (諮問) on a single point of a proposal (法129条).
+
+They say which agenda items allow it, and which point is still open.
+"""
 
 from councils.agenda.agenda import Line
 from councils.agenda.lawful import consults_on_files
@@ -9,12 +12,12 @@ from registry.records.models import Proposal
 
 
 def may_consult(line: Line) -> bool:
-    """Say whether the line offers 「論点を諮問する」."""
+    """Return whether the agenda line shows the "consult on a point" (論点を諮問する) action."""
     return line.outcome is None and not line.item.point and not obstacle_to_point(line.item)
 
 
 def obstacle_to_point(item: AgendaItem) -> str:
-    """Return why the item cannot carry a point, or nothing."""
+    """Return the message that says why the council cannot be consulted on a point of this item, or "" if it can."""
     if item.proposal is None:
         return "論点を諮問できるのは、案件の議題のみです。その他の事項は、諮問の区分に議題を追加してください。"
     if consults_on_files(item.meeting.body, item.meeting.held_on) or not item.reports_filing:
@@ -25,7 +28,7 @@ def obstacle_to_point(item: AgendaItem) -> str:
 
 
 def next_number(meeting: Meeting) -> int | None:
-    """Return the number that the next 諮問 gets, or None while the body has no rule or term to count by."""
+    """Return the number that the next consultation (諮問) gets, or None if the body has no numbering rule or term."""
     try:
         restart = rule_of(meeting.body, meeting.held_on).consultation_restart
         return next_consultation_number(meeting.body, series_of(restart, meeting.held_on, meeting.term))
@@ -34,7 +37,10 @@ def next_number(meeting: Meeting) -> int | None:
 
 
 def open_point(meeting: Meeting, proposal: Proposal) -> AgendaItem | None:
-    """Return the proposal's last item before the body, if it has a point that was removed or put off with it."""
+    """Return the proposal's last agenda item at this meeting's body if it has an unresolved point, otherwise None.
+
+    A point is unresolved if its item has no outcome, for example because it was removed, or was deferred.
+    """
     last = proposal.agenda_items.filter(meeting__body=meeting.body_id).order_by("pk").last()
     if last is None or not last.point:
         return None

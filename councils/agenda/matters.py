@@ -1,6 +1,6 @@
-"""What the application holds for a meeting besides proposals: an assessment to review, and papers to report.
+"""Agenda matters other than proposals, such as an assessment to review or an issued paper to report.
 
-An app above this one declares a `Matter` in its `agenda_matters.py`.
+Another app declares a `Matter` in its `agenda_matters.py`.
 """
 
 from datetime import date, timedelta
@@ -40,20 +40,24 @@ from oversight.assessments import procedure
 from oversight.assessments.services.assessing import take_back_review, take_review
 from oversight.audits.models import AuditPaper
 
-OFFERED = timedelta(days=550)  # for so long after its issue: a council may meet once a year
+# How long after its issue a paper is suggested for an agenda. A council may meet only once a year.
+OFFERED = timedelta(days=550)
 AHEAD = [MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN]
 _ON_AGENDA = AgendaItem.objects.filter(is_removed=False).exclude(meeting__status=MeetingStatus.CANCELLED).order_by()
 
 
 class Matter:
-    """One row of its kind. As declared here it is an issued paper, which is reported once."""
+    """Base class for something other than a proposal that can go on a meeting's agenda. It wraps one model row.
+
+    By default the row is an issued paper, which is reported once.
+    """
 
     code: ClassVar[str]
-    page: ClassVar[str]  # a route of its module
+    page: ClassVar[str]  # a URL name, by which to check that its feature is switched on
     subject, block = Subject.FREE, BlockKind.REPORT
-    is_paper = True  # else its own state says whether it still waits
+    is_paper = True  # if False, the row's own state says whether it is still pending
     is_paper_ready = True
-    text = ""  # of its 資料, where it has no PDF
+    text = ""  # the text of its meeting paper (資料), if it has no PDF
 
     row: Any
 
@@ -65,12 +69,14 @@ class Matter:
 
     @classmethod
     def rows(cls, day: date) -> QuerySet:
-        """Those that a meeting can take, on an agenda or not."""
+        """Return the rows of this kind that a meeting can take, whether or not they are on an agenda already."""
         raise NotImplementedError
 
     @classmethod
     def offered(cls, day: date, *, also_listed: bool) -> list[Matter]:
-        """Return those that are on no agenda yet, or were put off."""
+        """Return the matters of this kind that are on no agenda yet or were deferred; with
+        `also_listed`, all of them.
+        """
         items = _ON_AGENDA.filter(matter_kind=cls.code, matter_row=OuterRef("pk"))
         is_over = Q(outcome__is_undone=False)
         if cls.is_paper:
@@ -79,7 +85,7 @@ class Matter:
         if not also_listed:
             rows = rows.filter(~Exists(items.exclude(is_over)))
         if cls.is_paper and not also_listed:
-            # A typed item that is put off takes its papers along.
+            # A manually entered item that is deferred carries its papers over with it.
             holders = _ON_AGENDA.filter(Q(matter_kind="") | ~is_over)
             papers = MeetingPaper.objects.filter(is_removed=False, item__in=holders).order_by()
             rows = rows.filter(~cls.is_among(papers, day))
@@ -87,7 +93,7 @@ class Matter:
 
     @classmethod
     def is_among(cls, papers: QuerySet[MeetingPaper], day: date) -> Q:
-        """Match the rows whose PDF is one of `papers`, under whichever item."""
+        """Return a filter for the rows whose PDF is one of the meeting `papers`, under any agenda item."""
         return Q(Exists(papers.filter(file__digest=OuterRef("file__digest"))))
 
     @property
@@ -96,55 +102,55 @@ class Matter:
 
     @property
     def since(self) -> date:
-        """Return the day since which a paper can be reported."""
+        """The date from which the matter can be reported: by default its paper's issue date."""
         issued_on: date = self.row.issued_on
         return issued_on
 
     @property
     def keys(self) -> list[str]:
-        """Return what its item is to remember, where one report lists several things."""
+        """The keys of the things that this report lists, which its agenda item stores. Empty by default."""
         return []
 
     def is_for(self, meeting: Meeting) -> bool:
-        """Say whether the meeting's body is the one to hear it."""
+        """Return whether the meeting's body is the one that should hear this matter."""
         return True
 
     def is_task(self, last_met_on: date) -> bool:
-        """Say whether the secretariat is asked to put it on an agenda."""
+        """Return whether the secretariat gets a task to put this matter on an agenda."""
         return self.is_paper and (self.row.was_listed or self.since >= last_met_on)
 
     def item(self) -> dict[str, Any]:
-        """Return the values of its 議題."""
+        """Return the field values for the matter's agenda item (議題)."""
         return {"title": f"{self}について"}
 
     def presenters(self, day: date) -> list[Presenter]:
-        """Return who presents it at a meeting on `day`: by default the office, as the municipality has named it."""
+        """Return who presents the matter at a meeting on `day`: by default the privacy office, under its local name."""
         return PresenterMatcher().match(localize("情報公開課"), day, is_closed=False)
 
     def pdf(self, day: date) -> bytes | None:
-        """Its 資料."""
+        """Return the PDF of the matter's meeting paper (資料), or None if it has none."""
         return content_of(self.row.file)
 
     @property
     def date_rule(self) -> str:
-        """Which meetings can take it, as a sentence; empty where any can."""
+        """A sentence that says which meeting dates can take the matter, or "" if any can."""
         return ""
 
     def require_fitting(self, meeting: Meeting) -> None:
-        """Raise DomainError for a meeting that comes too early."""
+        """Raise DomainError if the meeting cannot take this matter, for example because it is too early."""
 
     def settle(self, outcome: Outcome, actor: Actor) -> None:
-        """The meeting has approved it, or heard it."""
+        """Update the matter's row after a meeting has approved or heard it. Does nothing by default."""
 
     def unsettle(self, outcome: Outcome, actor: Actor) -> None:
-        """That outcome is undone."""
+        """Reverse `settle` after the meeting's outcome was undone. Does nothing by default."""
 
 
 KINDS: dict[str, type[Matter]] = {}
 
 
 def register(kind: type[Matter]) -> type[Matter]:
-    """A class decorator."""
+    """Register a Matter subclass under its `code`. Use as a class decorator."""
     KINDS[kind.code] = kind
     return kind
 
@@ -192,7 +198,7 @@ class Review(Matter):
 
 
 def unreplaced(issued: QuerySet) -> QuerySet:
-    """Keep the papers with a PDF that no 訂正 has replaced."""
+    """Filter issued papers to those that have a PDF and have not been replaced by a correction (訂正)."""
     replaced = Dispatch.objects.filter(kind=issued.model.PAPER_KIND, status=Status.REPLACED).values("row")
     return issued.filter(file__isnull=False).exclude(pk__in=replaced)
 
@@ -222,7 +228,10 @@ class IncidentReport(Matter):
 
     @classmethod
     def rows(cls, day: date) -> QuerySet:
-        """Not one whose incident was cancelled, or put on an agenda by itself."""
+        """Return the recently issued incident reports for the council.
+
+        Reports whose incident was cancelled, or is itself on an agenda, are left out.
+        """
         rows = _in_force(Statement.objects.issued(), day).exclude(incident__status=IncidentStatus.CANCELLED)
         listed = _ON_AGENDA.filter(incident=OuterRef("incident"), matter_kind="")
         return rows.filter(~Exists(listed), kind=StatementKind.COUNCIL_REPORT).select_related("incident")
@@ -252,7 +261,10 @@ class Answer(Matter):
         return f"１　要対応事項\n{self.row.task}\n２　回答\n{self.row.answer}"
 
     def item(self) -> dict[str, Any]:
-        """What was asked in closed session is answered in closed session, under a title that does not quote it."""
+        """Return the agenda item's values for the answer to a follow-up.
+
+        A question raised in closed session is answered in closed session, under a title that does not quote it.
+        """
         values = super().item()
         item = self.row.utterance.item if self.row.utterance else self.row.item
         for source in (item, self.row.meeting):
@@ -287,12 +299,15 @@ def _kinds() -> dict[str, type[Matter]]:
 
 
 def open_items(code: str, row: int | OuterRef) -> QuerySet[AgendaItem]:
-    """Those of a matter that have no outcome yet."""
+    """Return the matter's agenda items that have no outcome yet."""
     return _ON_AGENDA.filter(matter_kind=code, matter_row=row).exclude(outcome__is_undone=False)
 
 
 def waiting(day: date, *, also_listed: bool = False) -> list[Matter]:
-    """What is on no agenda yet, or was put off; one query for each kind."""
+    """Return the matters of all enabled kinds that are on no agenda yet or were deferred, with one query per kind.
+
+    With `also_listed`, those already on an agenda are included.
+    """
     found: list[Matter] = []
     for kind in (one for one in _kinds().values() if features.is_on(one.page)):
         found += kind.offered(day, also_listed=also_listed)
@@ -300,12 +315,12 @@ def waiting(day: date, *, also_listed: bool = False) -> list[Matter]:
 
 
 def waiting_for(meeting: Meeting, day: date) -> list[Matter]:
-    """Return `waiting` without what is another body's."""
+    """Return the pending matters that this meeting's body should hear."""
     return [matter for matter in waiting(day) if matter.is_for(meeting)]
 
 
 def follow(outcome: Outcome, actor: Actor) -> None:
-    """Take an outcome that was just written or undone back to its item's matter."""
+    """Apply an agenda item's approval or report, or its undoing, to the item's matter, if it has one."""
     item = outcome.item
     if not item.matter_kind or outcome.result not in (*APPROVALS, Result.REPORTED):
         return
@@ -315,7 +330,9 @@ def follow(outcome: Outcome, actor: Actor) -> None:
 
 
 def review_meetings() -> dict[str, Any]:
-    """For `assessments.standing`: the meeting that has a round, its day, and the day of the last one planned."""
+    """Return annotations for assessments: the meeting that has the review, its date, and the last planned meeting's
+    date.
+    """
     later = Meeting.objects.filter(status__in=AHEAD)
     items = open_items(Review.code, OuterRef("pk"))
     return {

@@ -1,4 +1,4 @@
-"""The fields in which the presenters of an agenda item (説明担当課) are chosen."""
+"""The form fields for choosing an agenda item's presenters (説明担当課)."""
 
 import re
 from collections import defaultdict
@@ -26,7 +26,10 @@ _SEPARATORS = re.compile(r"[・、,/\s]")
 
 
 class PresenterFieldsForm(TwoColumnForm):
-    """A select for the usual single department, and a folded list for further ones."""
+    """Base form for choosing an agenda item's presenters.
+
+    It has a select for the usual single department, a collapsed list for more, and a text field for an outside body.
+    """
 
     SECTIONS = (("説明担当課が複数の場合", ("more_departments",)),)
 
@@ -51,7 +54,9 @@ class PresenterFieldsForm(TwoColumnForm):
     )
 
     def __init__(self, *args: Any, day: date, presenters: Sequence[Presenter] = (), **kwargs: Any) -> None:
-        """Offer the departments of the meeting's `day`, and those of the item's stored `presenters`."""
+        """List as choices the departments that exist on the meeting's `day`, and those of the item's stored
+        `presenters`.
+        """
         super().__init__(*args, **kwargs)
         self._day = day
         self._stored_keys = [department.pk for department in departments_among(presenters)]
@@ -77,7 +82,9 @@ class PresenterFieldsForm(TwoColumnForm):
         }
 
     def clean_outside_body(self) -> str:
-        """Reject the name of a department, because whoever typed it expects that department to be notified."""
+        """Reject a department's name as an outside body, because the user would expect that department
+        to be notified.
+        """
         words: str = self.cleaned_data["outside_body"]
         if words == self._stored_words:
             return words
@@ -91,7 +98,9 @@ class PresenterFieldsForm(TwoColumnForm):
         return words
 
     def clean(self) -> dict[str, Any]:
-        """Replace the two choices by `departments`, in the order in which they are printed."""
+        """Merge the two department fields into `departments`, in print order, and check the length of the printed
+        names.
+        """
         given = self.cleaned_data
         more = given.pop("more_departments", [])
         keys = [given.pop("department", None), *(key for key in self._stored_keys if key in more), *more]
@@ -113,7 +122,9 @@ def _offered_departments(day: date, stored_keys: Sequence[int]) -> dict[int, Dep
 
 
 def _grouped_choices(departments: Sequence[Department], day: date) -> list[tuple[str, list[tuple[int, str]]]]:
-    """Group the departments by 実施機関, since two of them may each have a 課 of the same name."""
+    """Return the departments as choices grouped by organ (実施機関), since two organs may have same-named sections
+    (課).
+    """
     groups: dict[str, list[tuple[int, str]]] = defaultdict(list)
     for department in departments:
         groups[department.lineage[-1].name].append((department.pk, _label(department, day)))

@@ -1,4 +1,4 @@
-"""Finds the departments in a 説明担当課 that exists only as text: in imported minutes, and up to release 1.1.0."""
+"""Finds the departments named in a presenter (説明担当課) stored only as text: in imported minutes, and up to 1.1.0."""
 
 from collections import defaultdict
 from datetime import date
@@ -12,7 +12,10 @@ from nerima_core.organization.models.departments import each_with_predecessors
 
 
 class PresenterMatcher:
-    """Matches exact names only, as release 1.1.0 did, so that a link gives nobody access who did not have it."""
+    """Matches the text of an agenda item's presenter to departments.
+
+    Only exact names match, as in release 1.1.0, so that a link gives nobody access who did not have it.
+    """
 
     def __init__(self) -> None:
         self._by_name: dict[str, list[Department]] = defaultdict(list)
@@ -21,9 +24,10 @@ class PresenterMatcher:
             self._by_name[department.name].append(department)
 
     def match(self, text: str, day: date, *, is_closed: bool) -> list[Presenter]:
-        """Return unsaved presenters in the order of `text`. Words that name no department get no link.
+        """Return unsaved Presenters for the names in `text`, in order. A name that is no department's gets no link.
 
-        Spaces around a name did not prevent a notice of an open item, but did prevent access to a closed one.
+        Spaces around a name are ignored only for a public item. In release 1.1.0 they did not prevent a notice of a
+        public item, but did prevent access to a closed one.
         """
         parts = text.replace("、", SEPARATOR).split(SEPARATOR)
         if not is_closed:
@@ -44,7 +48,7 @@ class PresenterMatcher:
     def departments_named(self, name: str, day: date) -> list[Department]:
         """Return the department that had `name` on `day`, or all that ever had it if none did.
 
-        A name that several shared on that day means only a department that has since taken over all of them.
+        If several had the name on that day, return only a department that has since taken over all of them.
         """
         named = self._by_name.get(name, [])
         on_the_day = [department for department in named if department.exists_on(day)]

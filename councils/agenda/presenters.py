@@ -34,7 +34,7 @@ def outside_body_among(presenters: Iterable[Presenter]) -> str:
 
 
 def printed_names(presenters: Iterable[Presenter]) -> str:
-    """Return the line that the agenda prints, such as 「高齢社会対策課・介護保険課」."""
+    """Return the presenters' names as the agenda prints them, such as 「高齢社会対策課・介護保険課」."""
     return SEPARATOR.join(dict.fromkeys(row.name for row in presenters))
 
 
@@ -45,12 +45,12 @@ def acting_for(presenters: Iterable[Presenter], day: date) -> list[Department]:
 
 
 def _acting_departments(department: Department, day: date) -> list[Department]:
-    """Return the departments that do its work on `day`, or the department itself if there are none."""
+    """Return the departments that do this department's work on `day`, or the department itself if there are none."""
     return successors_on(department, day) or [department]
 
 
 def build_presenters(departments: Sequence[Department], outside_body: str, day: date) -> list[Presenter]:
-    """Return unsaved presenters under the names that are in use on `day`."""
+    """Return unsaved Presenters for the departments, under their names on `day`, and for the outside body if given."""
     rows = []
     for department in dict.fromkeys(departments):
         name = SEPARATOR.join(acting.name for acting in _acting_departments(department, day))

@@ -1,4 +1,4 @@
-"""The tasks of matters that wait for a place on an agenda, or for the review that comes before it."""
+"""Home page tasks for things that await a place on an agenda, or the office's review that precedes it."""
 
 from dataclasses import replace
 from datetime import date, datetime
@@ -44,7 +44,7 @@ class _Deadline(TypedDict):
 
 @register
 class Candidates(Secretariats, Proposals):
-    """Accepted proposals that are on no agenda yet."""
+    """A task source for accepted proposals that are on no agenda yet."""
 
     code = "candidates"
     title = "付議待ちの案件"
@@ -62,7 +62,7 @@ class Candidates(Secretariats, Proposals):
 
     def task(self, row: WithAnnotations[Proposal, _Arrival]) -> Task:
         if not self.may(["choose_meeting"]):
-            return self.line(row, verb="審議会の結果を登録する", button="登録")  # the meetings are kept elsewhere
+            return self.line(row, verb="審議会の結果を登録する", button="登録")  # meetings are managed elsewhere
         task = self.line(row, step_url=reverse("choose_meeting", args=[row.pk]))
         meetings = self.meetings_ahead()
         if not meetings:
@@ -74,7 +74,7 @@ class Candidates(Secretariats, Proposals):
 
 @register
 class CarriedItems(Secretariats):
-    """Typed items that were put off, or whose meeting was cancelled."""
+    """A task source for manually entered agenda items that were deferred, or whose meeting was cancelled."""
 
     code = "carried_items"
     title = "持越しの議題"
@@ -96,7 +96,7 @@ class CarriedItems(Secretariats):
         ahead = ahead.exclude(pk=OuterRef("meeting")).order_by("held_on", "pk")
         day = OuterRef("meeting__held_on")
         later = ahead.filter(Q(held_on__gt=day) | Q(held_on=day, pk__gt=OuterRef("meeting")))
-        # As in `carried_over`, only the item of a cancelled meeting can go to an earlier one.
+        # As in `carried_over`, only an item of a cancelled meeting can move to an earlier meeting.
         first = Case(
             When(is_removed=True, then=Subquery(ahead.values("pk")[:1])), default=Subquery(later.values("pk")[:1])
         )
@@ -113,7 +113,10 @@ class CarriedItems(Secretariats):
 
 @register
 class PapersToReport(Secretariats):
-    """Once a meeting is ahead, it lists those put off or issued since the last. The agenda offers older ones too."""
+    """A task source for papers still to be reported to the council, shown once a meeting is planned.
+
+    It lists those that were deferred or issued since the last meeting. The agenda page suggests older ones too.
+    """
 
     code = "papers_to_report"
     title = "審議会に未報告の書類"
@@ -138,7 +141,11 @@ class PapersToReport(Secretariats):
 
 @register
 class ProposalsToAccept(Proposals):
-    """A proposal is due with the first papers of a meeting after its arrival. A 届出 goes to no meeting."""
+    """A task source for submitted proposals that the office must review.
+
+    Each is due at the first meeting paper deadline after its arrival, except a notification (届出), which goes to no
+    meeting.
+    """
 
     code = "to_accept"
     title = "審査待ちの案件"

@@ -1,4 +1,4 @@
-"""Routes the pages of a 諮問 on a point, and the page on which a 課 adds to its paper."""
+"""URL routes for consulting (諮問) on a point of a proposal, and for a department's addition to its paper."""
 
 from django.urls import path
 

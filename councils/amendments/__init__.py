@@ -1,4 +1,4 @@
-"""条例改正: an amendment of an ordinance with its 新旧対照表, until it is enacted and filed.
+"""Ordinance amendments (条例改正) with their comparison tables (新旧対照表), until they are enacted and filed.
 
 Start at `services.py`.
 """

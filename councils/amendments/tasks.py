@@ -1,4 +1,4 @@
-"""The tasks of enacting an amendment and of filing it with the 委員会."""
+"""Home page tasks for enacting an ordinance amendment and filing it with the Commission (個人情報保護委員会)."""
 
 from councils.meetings.tasks import Secretariats
 from councils.models import (
@@ -24,7 +24,10 @@ class AmendmentsUnderWay(Secretariats):
 
 @register
 class AmendmentsToFile(TaskSource):
-    """法第167条 asks it of the ordinances on personal data, not of a 規則 or of other ordinances."""
+    """A task source for enacted amendments that have not been filed with the Commission.
+
+    法第167条 requires this for ordinances on personal data, not for regulations (規則) or other ordinances.
+    """
 
     code = "amendments_to_file"
     title = "届出をしていない条例改正"

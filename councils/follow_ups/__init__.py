@@ -1,4 +1,4 @@
-"""要対応事項: what the council asked a department to answer or do.
+"""Follow-ups (要対応事項): things that the council asked a department to answer or do.
 
 Start at `services.py`.
 """

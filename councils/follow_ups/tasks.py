@@ -1,4 +1,4 @@
-"""The tasks of answering a 要対応事項 and of reporting the answer."""
+"""Home page tasks for answering a council follow-up (要対応事項) and reporting the answer."""
 
 from typing import TYPE_CHECKING, TypedDict
 
@@ -28,7 +28,10 @@ class _LaterMeeting(TypedDict):
 
 @register
 class FollowUps(TaskSource):
-    """What names no department is the secretariat's to answer."""
+    """A task source for the council's open follow-ups that the user's department must answer.
+
+    The secretariat answers those that name no department.
+    """
 
     code = "follow_ups"
     title = "審議会の要対応事項"
@@ -75,7 +78,10 @@ class WatchedFollowUps(TaskSource):
 
 @register
 class FollowUpsToReport(Secretariats):
-    """They wait until there is a later meeting, at which the council can be told."""
+    """A task source for answered follow-ups to report to the council.
+
+    Each stays pending until a later meeting exists.
+    """
 
     code = "follow_ups_to_report"
     title = "審議会に未報告の要対応事項"

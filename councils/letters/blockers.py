@@ -1,4 +1,4 @@
-"""Says why a letter cannot take a step, for the services and the pages alike. Each gives a sentence, or nothing."""
+"""Checks why a council letter cannot take a step, for services and pages alike. Each returns a message, or ""."""
 
 from councils.agenda.lawful import lacks_ground
 from councils.letters import letter_texts, queries
@@ -58,7 +58,10 @@ def unfinished_text(letter: CouncilLetter) -> str:
 
 
 def member_names(letter: CouncilLetter) -> str:
-    """The sender is left out, since the chair signs by name. An attached PDF has none of these texts."""
+    """Return a warning if the opinion's (答申書) text contains members' names or other likely names, otherwise "".
+
+    The sender is not checked, since the chair signs by name. An attached PDF is not checked either.
+    """
     if not letter.is_opinion or letter.upload_id:
         return ""
     texts = [getattr(letter, name) for name in ("title", "correction_note", *letter_texts.SECTIONS[letter.kind])]

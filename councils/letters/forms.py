@@ -1,4 +1,4 @@
-"""Validates what is entered for a 諮問書 or a 答申書."""
+"""Forms for a consultation letter (諮問書) or an opinion (答申書)."""
 
 from datetime import date
 
@@ -18,14 +18,17 @@ from nerima_core.web.forms import StepForm, TwoColumnLockForm, date_field, texta
 
 
 def day_note(letter: CouncilLetter) -> str:
-    """Say beforehand that neither a typed date nor the day of the confirmation is printed."""
+    """Return the note that the letter's date is set when it is issued, or "" for an attached PDF.
+
+    It warns that neither an entered date nor the confirmation date is printed.
+    """
     if letter.upload_id:
         return ""
     return f"{letter.get_kind_display()}の日付は、発出するときに決まります。"
 
 
 class OrganField(forms.ModelChoiceField):
-    """Offers the 実施機関 of a day, and the one that is chosen already. The empty choice is the head."""
+    """A choice among the organs (実施機関) that exist on a day, plus the one already chosen. Blank means the mayor."""
 
     def __init__(self, day: date, chosen: Department | None) -> None:
         head = organ_name()

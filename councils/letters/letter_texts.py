@@ -1,4 +1,4 @@
-"""Gives a letter's words from the agenda, the result and the roster, so that nothing is typed twice."""
+"""Generates a council letter's text from the agenda, the result and the roster, so that nothing is entered twice."""
 
 from datetime import date
 from typing import TYPE_CHECKING, TypedDict
@@ -21,7 +21,7 @@ from nerima_core.printing import sheets
 if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations
 
-# These print below 記, in this order.
+# The sections printed below the heading 記, in this order.
 SECTIONS: dict[str, tuple[str, ...]] = {
     LetterKind.CONSULTATION: ("question", "reasons", "ground", "presenter"),
     LetterKind.OPINION: ("conclusion", "conditions", "opinion", "reasons", "dissent", "course"),
@@ -30,7 +30,9 @@ _PROSE = {"question", "conclusion", "conditions", "opinion", "dissent", "ground"
 
 
 def departments_of(item: AgendaItem) -> list[Department]:
-    """Return the 課 that has brought the item, or those that present it."""
+    """Return the department that owns the agenda item's proposal or, without a proposal, those that
+    present the item.
+    """
     if item.proposal is not None:
         return [item.proposal.owner]
     return acting_for(presenters_of(item), item.meeting.held_on)
@@ -38,12 +40,15 @@ def departments_of(item: AgendaItem) -> list[Department]:
 
 @request_cached
 def issued_request(consultation: int | None) -> CouncilLetter | None:
-    """Return the 諮問書 in force."""
+    """Return the consultation's issued consultation letter (諮問書) that is in force, or None."""
     return CouncilLetter.objects.in_force().filter(Q(consultation=consultation), kind=LetterKind.CONSULTATION).last()
 
 
 def proposed_organ(item: AgendaItem) -> Department | None:
-    """Return the 実施機関 that has asked, else that of the item's departments. None stands for the head."""
+    """Return the default organ (実施機関) for the item's letter. None stands for the mayor.
+
+    It is the organ of the issued consultation letter, or else the single organ of the item's departments.
+    """
     request = issued_request(item.consultation_id)
     if request is not None:
         return request.organ
@@ -56,7 +61,7 @@ def proposed_organ(item: AgendaItem) -> Department | None:
 
 @request_cached
 def chair_of(body: Body, day: date) -> str:
-    """Return the title alone where the roster names no 会長."""
+    """Return the title and name of the body's chair (会長) on `day`, or only the title if the roster names none."""
     holdings = OfficeHolding.objects.as_of(day).filter(office=Office.CHAIR, appointment__member__body=body)
     holding = holdings.select_related("appointment__member").last()
     if holding is None:
@@ -66,7 +71,7 @@ def chair_of(body: Body, day: date) -> str:
 
 
 def source_item(letter: CouncilLetter) -> AgendaItem | None:
-    """Return the item that the letter would be drafted from now."""
+    """Return the agenda item that the letter would be drafted from now, or None if there is none."""
     return _last_item(letter.consultation, is_decided=letter.is_opinion)
 
 
@@ -79,7 +84,7 @@ def _last_item(consultation: Consultation, *, is_decided: bool) -> AgendaItem | 
 
 
 def facts_of(letter: CouncilLetter) -> list[Fact]:
-    """Each fact is named as the field that it fills."""
+    """Return the letter's values as generated from the current data, as Facts named after the fields that they fill."""
     item = source_item(letter) or letter.item
     consultation = letter.consultation
     day = max(letter.paper_day, timezone.localdate())
@@ -98,7 +103,10 @@ def facts_of(letter: CouncilLetter) -> list[Fact]:
 
 
 def fill(letter: CouncilLetter, made_from: Snapshot) -> None:
-    """Put the facts that differ from `made_from` into the unsaved letter. Sentences that a person wrote stay."""
+    """Update the letter with the facts that differ from the snapshot `made_from`. Does not save.
+
+    Sentences that a user wrote are kept.
+    """
     letter.item = source_item(letter) or letter.item
     for fact in facts_of(letter):
         if fact.name not in made_from:
@@ -142,7 +150,8 @@ def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
         corrected = queries.replaced().filter(consultation=request.consultation_id, kind=request.kind)
         asked_on = min([request.paper_day, *corrected.values_list("paper_day", flat=True)])
         events.append(f"{format_date(asked_on)}　諮問")
-        # The 諮問書 is never published. What was drafted before a PDF took its place was never asked.
+        # Quote the question, because the consultation letter (諮問書) is never published. A draft that an attached PDF
+        # replaced was never asked.
         if request.upload_id is None and request.question != request.title and not item.point:
             events.append(f"諮問事項：{with_plain_breaks(request.question)}")
     for heard in queries.items_of(letter.consultation).filter(outcome__is_undone=False):
@@ -154,7 +163,10 @@ def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
 
 
 def _conclusion(letter: CouncilLetter, outcome: Outcome) -> str:
-    """The words for the minutes follow the layout's sentence, unless they only name the result."""
+    """Return the opinion's conclusion: the standard sentence for the result, followed by the phrase for the minutes.
+
+    The phrase is omitted if it only names the result.
+    """
     layout = sheets.layout_for(sheets.get(letter.sheet_code), letter, today=letter.paper_day)
     sentence = str(layout.wording["phrases"][outcome.result])
     if outcome.item.point:
@@ -167,5 +179,5 @@ def _conclusion(letter: CouncilLetter, outcome: Outcome) -> str:
 
 
 def with_plain_breaks(text: str) -> str:
-    """The text with the line ends of one system; a browser sends those of another."""
+    """Return the text with its line breaks normalized to LF, since browsers send CRLF."""
     return "\n".join(text.splitlines())

@@ -1,4 +1,4 @@
-"""Declares the 諮問書 and the 答申書 as outgoing papers."""
+"""Declares the consultation letter (諮問書) and the opinion (答申書) as a kind of outgoing document."""
 
 from collections.abc import Collection, Iterator
 from datetime import date
@@ -39,7 +39,10 @@ class CouncilLetters(PaperKind):
     blank_number_note = "空欄のときは、番号なしで発出します。"
 
     def describe(self, row: CouncilLetter, options: Options) -> Description:
-        """The secretariat issues an opinion, whichever 実施機関 has asked."""
+        """Return the letter's title, issuing organ, date and document number.
+
+        The secretariat issues an opinion, whichever organ (実施機関) requested it.
+        """
         organ = None if row.is_opinion else row.organ
         title = f"{row.consultation.body.short_name}　{row}"
         return Description(title, organ_name(organ), row.paper_day, row.document_number)
@@ -64,7 +67,7 @@ class CouncilLetters(PaperKind):
         return [ChangedFact("議題、審議の結果または諮問番号")] if self.marks([row.pk]) else []
 
     def may_move_day(self, row: CouncilLetter) -> bool:
-        """An attached PDF bears its own date."""
+        """Return whether the letter's date may be changed. It may not for an attached PDF, which has its own date."""
         return row.upload_id is None
 
     def set_day(self, row: CouncilLetter, day: date) -> None:
@@ -100,7 +103,9 @@ class CouncilLetters(PaperKind):
         issuance.pass_on(self.get(dispatch.row), "は、取り消されました。", on, actor)
 
     def held_back(self) -> QuerySet[CouncilLetter]:
-        """A 諮問書 goes with its meeting's packet, while that is still to be sent."""
+        """Return the unsent consultation letters (諮問書) that will go out with a meeting packet that is still to be
+        sent.
+        """
         sent = Distribution.objects.filter(paper=None, distributed_on__isnull=False).values("meeting")
         ahead = [MeetingStatus.PREPARING, MeetingStatus.CONVENED]
         papers = MeetingPaper.objects.filter(is_removed=False, file__isnull=False, meeting__status__in=ahead)

@@ -1,4 +1,4 @@
-"""Finds the letters that are owed, outdated or public, always from the meetings' present rows."""
+"""Queries for council letters that are outstanding, outdated or public, based on the meetings' current data."""
 
 from datetime import timedelta
 
@@ -11,13 +11,16 @@ from councils.models.votes import APPROVALS
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.files.gate.queries import HELD, clearance_of
 
-# A result that is entered later than this after its meeting records the past, and raises no task.
+# A result entered more than this long after its meeting counts as a historical record and creates no task.
 RECENT = timedelta(days=90)
 DECISIONS = [*APPROVALS, Result.REJECTED]
 
 
 def has_letters(item: AgendaItem) -> bool:
-    """An appeal's 諮問書 and 答申書 name a person, so they stay with its request."""
+    """Return whether the council issues a consultation letter (諮問書) and an opinion (答申書) for the agenda item.
+
+    An appeal's letters name a person, so they are stored with its disclosure request instead.
+    """
     if item.consultation is None:
         return False
     return item.consultation.ground != APPEAL_GROUND and not item.meeting.body.omits_letters
@@ -29,10 +32,12 @@ def items_of(consultation: Consultation) -> QuerySet[AgendaItem]:
 
 
 def decisions() -> QuerySet:
-    """Return the results that an opinion can state, each with all its words as `resolution`."""
+    """Return the meeting outcomes that an opinion (答申書) can state, with their full text annotated as
+    `resolution`.
+    """
     label = Case(*(When(result=result, then=Value(result.label)) for result in DECISIONS))
     gap = Value("\n")
-    # Without an opinion the words are those that earlier letters have stored.
+    # Append nothing for an empty supplementary opinion (付帯意見), so the text matches what earlier letters stored.
     opinion = Case(
         When(opinion="", then=Value("")),
         default=Concat(gap, "opinion", output_field=TextField()),
@@ -43,7 +48,7 @@ def decisions() -> QuerySet:
 
 
 def owed_opinions() -> QuerySet[Outcome]:
-    """Return the results whose opinion nobody has begun."""
+    """Return the meeting outcomes that require an opinion (答申書) but have neither a draft nor one in force."""
     begun = CouncilLetter.objects.current().filter(kind=LetterKind.OPINION)
     outcomes = Outcome.objects.filter(expects_opinion=True, is_undone=False, result__in=DECISIONS)
     return outcomes.filter(item__meeting__body__omits_letters=False, item__consultation__isnull=False).exclude(
@@ -57,25 +62,34 @@ def _is_up_to_date() -> Q:
 
 
 def is_off_the_agenda() -> Q:
-    """Match a letter whose 諮問 was removed from its only agenda. That of a cancelled meeting is carried over."""
+    """Return a filter for letters whose consultation (諮問) has been removed from every agenda it was on.
+
+    Cancelled meetings are ignored, because their consultations are carried over.
+    """
     items = AgendaItem.objects.filter(consultation=OuterRef("consultation")).order_by()
     items = items.exclude(meeting__status=MeetingStatus.CANCELLED)
     return Q(Exists(items), ~Exists(items.filter(is_removed=False)))
 
 
 def outdated() -> QuerySet[CouncilLetter]:
-    """Return the letters in force whose result or 諮問番号 has been undone or corrected, or whose item is gone."""
+    """Return the letters in force that no longer match the meeting record.
+
+    Either the result or the consultation number (諮問番号) was undone or corrected, or the agenda item was removed.
+    """
     return CouncilLetter.objects.in_force().filter(~_is_up_to_date() | is_off_the_agenda())
 
 
 def replaced() -> QuerySet[CouncilLetter]:
-    """Return those that a correction has replaced, the oldest first."""
+    """Return the council letters that a correction has replaced, oldest first."""
     dispatches = Dispatch.objects.filter(kind=CouncilLetter.PAPER_KIND, status=Status.REPLACED)
     return CouncilLetter.objects.filter(pk__in=dispatches.values("row")).order_by("paper_day")
 
 
 def with_conditions() -> QuerySet[CouncilLetter]:
-    """Return the opinions in force whose conditions or 付帯意見 can become a 要対応事項."""
+    """Return the up-to-date opinions (答申書) in force that have conditions or a supplementary opinion (付帯意見).
+
+    Either can become a follow-up (要対応事項).
+    """
     return (
         CouncilLetter.objects.in_force()
         .filter(_is_up_to_date(), kind=LetterKind.OPINION)
@@ -88,7 +102,10 @@ def closed_items() -> QuerySet[AgendaItem]:
 
 
 def _fit_for_the_public() -> QuerySet[CouncilLetter]:
-    """An opinion tells of all its meetings, so one closed session keeps it back."""
+    """Return the up-to-date opinions (答申書) in force whose consultation was never heard in closed session.
+
+    An opinion describes all its meetings, so a single closed session prevents publication.
+    """
     was_closed = Exists(closed_items().filter(consultation=OuterRef("consultation")))
     return CouncilLetter.objects.in_force().filter(_is_up_to_date(), ~was_closed, kind=LetterKind.OPINION)
 
@@ -99,15 +116,19 @@ def publishable() -> QuerySet[CouncilLetter]:
 
 
 def to_publish() -> QuerySet[CouncilLetter]:
-    """Return those on which nobody has decided, and published ones whose upload the gate holds back again."""
+    """Return the publishable opinions (答申書) that need a publication decision.
+
+    These are the undecided opinions, and published ones whose upload has since been blocked by the upload check.
+    """
     letters = publishable().alias(clearance=clearance_of("upload__"))
     return letters.filter(Q(publication=None) | Q(publication__withheld_reason="", clearance=HELD))
 
 
 def published() -> QuerySet:
-    """Return what residents can read now, the newest first, each with the gate's `clearance` of its upload.
+    """Return the opinions (答申書) that the public can currently read, newest first.
 
-    `answered_on` is the day of the 答申, which a later correction does not move.
+    Each is annotated with `clearance`, the upload check's verdict on its attached PDF, and `answered_on`, the date of
+    the original opinion, which a later correction does not change.
     """
     earlier = replaced().filter(item=OuterRef("item"), kind=LetterKind.OPINION, paper_day__lt=OuterRef("paper_day"))
     answered_on = Coalesce(Subquery(earlier.values("paper_day")[:1]), "paper_day")

@@ -1,4 +1,7 @@
-"""Prints the 諮問書 and the 答申書 (print_sheet codes `council-consultation` and `council-opinion`)."""
+"""Printing of the consultation letter (諮問書) and the opinion (答申書).
+
+Their print_sheet codes are `council-consultation` and `council-opinion`.
+"""
 
 import re
 from collections.abc import Mapping
@@ -21,7 +24,7 @@ from nerima_core.printing.prose.typesetting import pieces
 from nerima_core.printing.sheets import Issued, Layout, Sheet, Values, register
 
 _PLACES = {"addressee": "宛名", "title": "件名", "consultation": "諮問番号", "citation": "諮問書の日付と文書番号"}
-# A board that is addressed without its chair takes 御中.
+# A board addressed without naming its chair takes the honorific for organizations (御中) instead of 様.
 _BOARD_AS_PERSON = re.compile(r"((?:委員会|議会|審査会)\s*)様\Z")
 # A layout that was stored before these sections existed lacks them.
 _LATER_HEADINGS = {"opinion": "付帯意見"}
@@ -37,7 +40,10 @@ _PART_LABELS = {
 
 
 def values(letter: CouncilLetter) -> Values:
-    """A letter that was written elsewhere gives only a cover, which leads its approver to the PDF."""
+    """Return the values to print on a council letter.
+
+    A letter uploaded as a PDF gets only a cover page, which links the approver to that PDF.
+    """
     shared: dict[str, object] = {
         "mark": "" if letter.status == PaperStatus.ISSUED else letter.get_status_display(),
         "number": letter.document_number,
@@ -58,7 +64,7 @@ def values(letter: CouncilLetter) -> Values:
 def context(values: Values, layout: Layout, baseline: object = None) -> dict[str, object]:
     phrases = layout["wording"]["phrases"]
     places = {name: values.get(name, "") for name in _PLACES}
-    # Both are filled, so that the layout's page finds a wrong placeholder in either.
+    # Format both variants, so that the layout editor detects a wrong placeholder in either.
     lead = phrases["lead"].format(**places)
     cited_lead = phrases.get("cited_lead", "").format(**places)
     if places["citation"] and cited_lead:
@@ -89,7 +95,10 @@ def context(values: Values, layout: Layout, baseline: object = None) -> dict[str
 
 
 def stored_pdf(letter: CouncilLetter, allow_missing: bool = False) -> bytes | None:
-    """Return the PDF that was issued or attached. An attached one passes the gate."""
+    """Return the letter's uploaded or issued PDF, or None if it has neither.
+
+    An uploaded PDF goes through the check for outgoing files.
+    """
     if letter.upload is not None:
         return outgoing_content(letter.upload)
     if letter.file is not None:

@@ -1,4 +1,4 @@
-"""Lists the steps of one letter."""
+"""The workflow steps of a council letter, from drafting to publication."""
 
 from dataclasses import replace
 
@@ -19,7 +19,7 @@ from nerima_core.web.steps import Button, Step, StepLink, current_step
 
 
 def letter_steps(letter: CouncilLetter, *, with_publication: bool = True) -> list[Step]:
-    """Return the steps as the secretariat sees them. A letter that no longer counts has none."""
+    """Return the letter's workflow steps for the secretariat; `[]` if it was dropped, replaced or cancelled."""
     if letter.stage in (Status.DROPPED, Status.REPLACED, Status.CANCELLED):
         return []
     steps = [_writing(letter)]
@@ -32,11 +32,11 @@ def letter_steps(letter: CouncilLetter, *, with_publication: bool = True) -> lis
 
 
 def next_url(letter: CouncilLetter) -> str:
-    """Return the page of the letter's next step, or its meeting's where it waits or is done."""
+    """Return the URL of the letter's next step, or of its meeting if no step can be taken now."""
     letter = CouncilLetter.objects.with_dispatch().get(pk=letter.pk)
     steps = letter_steps(letter)
     if not steps or steps[0].is_open:
-        return str(letter.get_absolute_url())  # it says what is wrong
+        return str(letter.get_absolute_url())  # The letter's page explains the problem.
     step = current_step(steps)
     if step is None or step.button is None:
         return meeting_url(letter)

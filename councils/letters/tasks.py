@@ -1,4 +1,4 @@
-"""The tasks of drafting, issuing, correcting and publishing a 諮問書 or a 答申書."""
+"""To-dos for drafting, issuing, correcting and publishing consultation letters (諮問書) and opinions (答申書)."""
 
 from django.db.models import Exists, OuterRef, QuerySet
 from django.db.models.functions import Coalesce, Greatest
@@ -61,7 +61,10 @@ class CouncilLetters(Secretariats):
 
 @register
 class LetterDrafts(CouncilLetters):
-    """From the 決裁依頼 on, a draft is the task of its dispatch."""
+    """To-dos for draft council letters that have not been submitted for approval (決裁依頼).
+
+    After submission, the letter's Dispatch provides the to-do.
+    """
 
     code = "council_letter_drafts"
     title = "諮問書・答申書の下書き"
@@ -120,7 +123,7 @@ class OpinionsToPublish(CouncilLetters):
     button = "公開"
     form = "publish_opinion"
     actions = ("publish_opinion",)
-    can_return = True  # it arrives with its issue, not with its draft
+    can_return = True  # Date the to-do from the letter's last write (its issue), not from its draft.
 
     def rows(self) -> QuerySet:
         return letters.to_publish()

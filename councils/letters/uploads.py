@@ -1,4 +1,4 @@
-"""Tells the gate which uploaded 答申書 have been on the public pages."""
+"""Reports to the upload check which uploaded opinions (答申書) have been published."""
 
 from collections.abc import Iterator
 
@@ -9,7 +9,7 @@ from nerima_core.files.gate.sent_uploads import SentUpload
 
 
 def published_opinion_uploads() -> Iterator[SentUpload]:
-    """One that was withheld or replaced since has been public all the same."""
+    """Yield the uploaded PDF of every opinion (答申書) ever published, even if later withheld or replaced."""
     shown = OpinionPublication.history.filter(id=OuterRef("pk"), published_on__isnull=False).order_by("history_id")
     publications = OpinionPublication.objects.filter(published_on__isnull=False).select_related("letter__upload")
     for publication in publications.annotate(first_shown=Subquery(shown.values("history_date")[:1])).order_by("pk"):

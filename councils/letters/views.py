@@ -1,4 +1,4 @@
-"""Serves the pages of a 諮問書 or a 答申書."""
+"""Views for consultation letters (諮問書) and opinions (答申書)."""
 
 from functools import cached_property
 
@@ -96,7 +96,7 @@ class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
         return {"kind": self.kind, "organ": letter_texts.proposed_organ(self.object), "day": self.today}
 
     def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
-        """One press on the meeting's page takes the 実施機関 that the agenda gives."""
+        # The one-click button on the meeting page uses the organ (実施機関) suggested by the agenda item.
         form: BaseForm = super().get_form(form_class)
         if "as_proposed" in self.request.POST:
             form.fields["organ"].disabled = True
@@ -128,7 +128,7 @@ class LetterFormView(ServiceFormView):
 
 
 class LetterPreviewView(LetterFormView):
-    """Shows the letter beside the form of one step, which leads straight to the next."""
+    """A form view for one workflow step that previews the letter and then redirects to the next step."""
 
     template_name = "councils/letter_step.html"
 
@@ -156,7 +156,7 @@ class EditLetterView(LetterFormView):
     heading = "{object}の編集"
 
     def get_next_url(self, result: CouncilLetter) -> str:
-        if result.stage in SUBMITTED:  # nothing was changed
+        if result.stage in SUBMITTED:  # Nothing was changed.
             return self.get_back_url()
         return next_url(result)
 
@@ -197,7 +197,11 @@ class IssueLetterView(IssueMixin, LetterPreviewView):
     success_message = "{object}を発出しました。"
 
     def asks_number(self) -> bool:
-        """The number is approved with the letter, so from the 決裁依頼 on it is changed by 編集."""
+        """Return whether the issue form has a field for the document number.
+
+        The number is approved with the letter, so after the approval request (決裁依頼) it is changed on the edit page.
+        A number posted from an up-to-date page is still accepted.
+        """
         return self.standing.approval not in SUBMITTED or (NUMBER in self.request.POST and self.stale is None)
 
     @transaction.atomic

@@ -1,4 +1,4 @@
-"""A meeting: convening (招集), attendance, quorum, votes and results, and their undos.
+"""Council meetings: convening (招集), attendance, quorum, votes and results, and undoing these steps.
 
-Start at `services/meetings.py`; `services/outcomes.py` passes a result on to its proposal.
+Start at `services/meetings.py`; `services/outcomes.py` applies a result to its proposal.
 """

@@ -1,4 +1,4 @@
-"""Builds the rows of the agenda as the view 準備 shows them."""
+"""Builds the agenda rows for a meeting's preparation page (準備)."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ class PaperCell:
 
 @dataclass(frozen=True)
 class Move:
-    """A button of the form that arranges the agenda."""
+    """A submit button that moves an agenda item to another position."""
 
     label: str
     name: str
@@ -53,7 +53,10 @@ def agenda_rows(
     letters: Mapping[int, LetterCell],
     flagged: Mapping[int, Sequence[FlaggedFile]],
 ) -> list[tuple[Part, list[AgendaRow]]]:
-    """`papers` are the meeting's, with their attachments prefetched."""
+    """Return each agenda part with its display rows for the preparation page.
+
+    `papers` are the meeting's papers, with their attachments prefetched.
+    """
     cells = {paper.pk: _paper_cell(paper, flagged.get(paper.pk, ())) for paper in papers}
     blocks = []
     for part in parts:

@@ -1,4 +1,4 @@
-"""Who presides (議長): as entered, else by the offices of those who are in the room."""
+"""Determines who presides (議長) at a meeting: the person entered, or else the chair or vice-chair present."""
 
 from datetime import time
 
@@ -12,7 +12,10 @@ UNTITLED = "議長"
 
 
 def chairs_of(meeting: Meeting) -> dict[int | None, str]:
-    """The title of whoever presides, by the key of each item; under None, at the opening."""
+    """Return a dict from agenda item id to the title of the person presiding over that item.
+
+    The key None gives the title at the opening.
+    """
     rows = meeting.chairings.filter(is_removed=False).select_related("attendance")
     entries, holders = {row.from_item_id: row for row in rows}, office_holders(meeting)
     prefetch_related_objects([*holders.values(), *(row.attendance for row in rows if row.attendance)], "presences")
@@ -28,11 +31,14 @@ def chairs_of(meeting: Meeting) -> dict[int | None, str]:
 
 
 def chair_context(meeting: Meeting) -> dict[str, object]:
-    """For a page: what was entered, and who presides at the opening."""
+    """Return template context with the meeting's entries of who presided, and the title presiding at the opening."""
     rows = meeting.chairings.filter(is_removed=False).select_related("attendance__appointment__member", "from_item")
     return {"chairings": rows, "presiding": chairs_of(meeting)[None]}
 
 
 def _is_there(member: Attendance | None, at: time | None) -> bool:
-    """Also where the roster does not say who holds the office, or the attendance is not recorded."""
+    """Return whether the member was present at the time `at`.
+
+    Assumes presence if `member` is None (the roster names no holder of the office) or attendance is not recorded.
+    """
     return member is None or member.came is None or (member.came and was_there(member, at))

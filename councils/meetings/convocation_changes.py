@@ -1,4 +1,4 @@
-"""Compares an issued 開催通知 with the present agenda."""
+"""Compares an issued convocation (開催通知) with the current agenda."""
 
 from operator import itemgetter
 from typing import Any
@@ -13,7 +13,7 @@ Item = dict[str, Any]
 
 
 def agenda_difference(meeting: Meeting) -> str:
-    """Return a sentence if the last notice lists the agenda otherwise than a new one would; else an empty text."""
+    """Return a message describing how the agenda has changed since the last convocation, or "" if it has not."""
     told, now = _told_and_present(meeting)
     if {item["pk"] for item in told} != {item["pk"] for item in now}:
         return "発出後に議題が追加または削除されました。"
@@ -25,11 +25,14 @@ def agenda_difference(meeting: Meeting) -> str:
 
 
 def _told_and_present(meeting: Meeting) -> tuple[list[Item], list[Item]]:
-    """One query. The trail has the agenda of the moment of issue."""
+    """Return the agenda items as of the last convocation's issue, and the current agenda items.
+
+    Uses one query, reading the earlier state from the audit trail.
+    """
     issues = Convocation.history.filter(meeting=meeting.pk, action="convene_meeting").order_by("-history_id")
     issued_at = Subquery(issues.values("history_date")[:1])
     items = AgendaItem.history.filter(id=OuterRef("pk"), history_date__lte=issued_at).order_by("-history_id")
-    # An item that has left its block is in another order anyway, so its present block will do.
+    # Using the item's current block is enough: an item moved to another block counts as reordered anyway.
     blocks = AgendaBlock.history.filter(id=OuterRef("block"), history_date__lte=issued_at).order_by("-history_id")
     past = {name: items.values(name) for name in _OF_ITEM}
     past |= {f"block__{name}": blocks.values(name) for name in _OF_BLOCK}
@@ -40,7 +43,7 @@ def _told_and_present(meeting: Meeting) -> tuple[list[Item], list[Item]]:
 
 
 def _listed(items: list[Item]) -> list[Item]:
-    """Return the items in the agenda's order. What did not exist yet has nulls."""
+    """Return the agenda items in order, excluding removed ones and those that did not exist yet (null values)."""
     standing = [item for item in items if item["is_removed"] is False]
     standing.sort(key=itemgetter("block", "position", "pk"))
     return sorted(standing, key=lambda item: item["block__position"] or 0)
@@ -51,5 +54,8 @@ def _place(item: Item) -> tuple[int, int]:
 
 
 def _wording(item: Item) -> tuple[object, ...]:
-    """A 論点 changes the printed title, whatever its words are."""
+    """Return the values that determine how an agenda item is printed in the convocation.
+
+    Only the presence of a point (論点) affects the printed title, not its text.
+    """
     return item["block__heading"], item["title"], bool(item["point"]), item["is_public"]

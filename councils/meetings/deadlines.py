@@ -1,4 +1,7 @@
-"""Finds the meeting for which a matter waits. The secretariat's task and the 課's page name its 資料の期限."""
+"""Finds the meeting at which a pending matter is expected, and that meeting's deadline for papers (資料の期限).
+
+The secretariat's to-do and the department's page both show the deadline.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -23,13 +26,16 @@ from registry.records.states import Status
 
 @dataclass(frozen=True)
 class AgendaDeadline:
-    """`day` is None where the meeting has no 資料の期限, or the matter arose after it."""
+    """The meeting at which a pending matter is expected, with its deadline for papers (資料の期限).
+
+    `day` is None if the meeting has no such deadline, or the matter arose after it.
+    """
 
     meeting: Meeting
     day: date | None
 
     def url(self, key: str) -> str:
-        """Return the meeting's page, with that waiting matter first."""
+        """Return the URL of the meeting's agenda page, with the pending matter `key` listed first."""
         return reverse("view_agenda", args=[self.meeting.pk], query={"chosen": key})
 
 
@@ -38,7 +44,10 @@ def meetings_ahead() -> QuerySet[Meeting]:
 
 
 def agenda_deadline(meetings: Sequence[Meeting], since: date) -> AgendaDeadline | None:
-    """Take the first meeting whose papers were not due yet on `since`, else the last one."""
+    """Return the first of `meetings` whose deadline for papers had not passed on `since`, with that deadline.
+
+    Falls back to the last meeting without a deadline. Returns None if there are no meetings.
+    """
     for meeting in meetings:
         if since <= (meeting.papers_due_on or meeting.held_on):
             return AgendaDeadline(meeting, meeting.papers_due_on)
@@ -46,7 +55,10 @@ def agenda_deadline(meetings: Sequence[Meeting], since: date) -> AgendaDeadline 
 
 
 def proposal_deadline(meetings: Sequence[Meeting], since: date, *, is_consultation: bool) -> AgendaDeadline | None:
-    """Choose among the meetings of the bodies that hear proposals."""
+    """Return the meeting and deadline for papers for a proposal pending from `since`.
+
+    Only meetings of bodies that can hear the proposal count. Returns None if there is no such meeting.
+    """
     hearing = [meeting for meeting in meetings if meeting.body.kind in (BodyKind.COUNCIL, BodyKind.MANAGEMENT)]
     if is_consultation:
         hearing = [meeting for meeting in hearing if consults_on_files(meeting.body, meeting.held_on)]
@@ -54,13 +66,16 @@ def proposal_deadline(meetings: Sequence[Meeting], since: date, *, is_consultati
 
 
 def review_deadline() -> dict[str, Subquery]:
-    """Annotate an assessment with the 資料の期限 of the first meeting after its hearing that it is in time for."""
+    """Return an annotation for assessments, `review_papers_due_on`: the deadline for papers of the review meeting.
+
+    That is the first upcoming meeting after the public hearing ends whose deadline is not before the hearing starts.
+    """
     fitting = meetings_ahead().filter(held_on__gt=OuterRef("heard_until"), papers_due_on__gte=OuterRef("heard_from"))
     return {"review_papers_due_on": Subquery(fitting.values("papers_due_on")[:1])}
 
 
 def awaited_meeting(user: User, proposal: Proposal) -> SafeString:
-    """Return the line of an accepted proposal's page that names its meeting."""
+    """Return the HTML naming the meeting at which an accepted proposal is expected, or "" if none is to be shown."""
     if proposal.status != Status.ACCEPTED or not rules.may(user, "view_agenda"):
         return SafeString()
     meetings = list(meetings_ahead())

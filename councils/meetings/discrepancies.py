@@ -1,4 +1,4 @@
-"""What no longer fits in a meeting's record, computed from the present facts."""
+"""Finds inconsistencies between a meeting's results, attendance and minutes."""
 
 from functools import cache
 from typing import Any
@@ -9,7 +9,7 @@ from councils.models.votes import NO_DECISION
 
 
 def discrepancies(meeting: Meeting) -> list[str]:
-    """Each in words, with its way out."""
+    """Return a message for each inconsistency in the meeting's record, saying how to fix it."""
     if meeting.status not in (MeetingStatus.OPEN, MeetingStatus.CLOSED):
         return []
     found = []
@@ -23,13 +23,13 @@ def discrepancies(meeting: Meeting) -> list[str]:
 
 
 def of_minutes(meeting: Meeting) -> list[str]:
-    """That its 要録 needs correction, if it does."""
+    """Return a warning, in a list, if results changed after the minutes (会議要録) were finalized; otherwise `[]`."""
     items = changed_since_minutes(meeting)
     return [f"会議要録の確定後に、{_named(items)}の結果が変更されました。会議要録の訂正が必要です。"] if items else []
 
 
 def quorum_words(items: list[AgendaItem]) -> str:
-    """Of what `without_quorum` has found."""
+    """Return the error message saying that a quorum cannot be confirmed for the results of `items`."""
     return (
         f"現在の出欠では、{_named(items)}の結果の時点の定足数を確認できません。"
         "出欠を修正するか、結果を取り消して記録し直してください。"
@@ -37,7 +37,7 @@ def quorum_words(items: list[AgendaItem]) -> str:
 
 
 def without_quorum(meeting: Meeting) -> list[AgendaItem]:
-    """The items settled when, by the attendance as it stands now, too few members were or may have been present."""
+    """Return the agenda items decided when, by the current attendance record, a quorum was or may have been lacking."""
     needed = quorum_shown(meeting)[0]
     if needed is None or min(counts_since(meeting, None)) >= needed:
         return []
@@ -51,13 +51,13 @@ def without_quorum(meeting: Meeting) -> list[AgendaItem]:
 
 
 def changed_since_minutes(meeting: Meeting) -> list[AgendaItem]:
-    """The items whose outcome is not what it was when the 要録 was last settled."""
+    """Return the agenda items whose outcome has changed since the minutes (会議要録) were last finalized."""
     settled_at = online = None
     trail = Minutes.history.filter(meeting=meeting.pk).order_by("history_id")
     for action, status, at in trail.values_list("action", "status", "history_date"):
         if action == "settle_minutes":
             settled_at = at
-        elif action == "abandon_minutes_correction":  # they are again what was published
+        elif action == "abandon_minutes_correction":  # The minutes revert to the published text.
             settled_at = online
         if status == MinutesStatus.PUBLISHED:
             online = settled_at
@@ -73,7 +73,7 @@ def changed_since_minutes(meeting: Meeting) -> list[AgendaItem]:
 
 
 def _substance(row: Any) -> tuple[Any, ...] | None:
-    """What a 要録 says of an outcome."""
+    """Return the parts of an outcome's history row that the minutes state, or None if the outcome was undone."""
     vote = row.vote and (row.vote.method, row.vote.extent, row.vote.in_favour, row.vote.against)
     return None if row.is_undone else (row.result, row.conditions, row.opinion, row.dissent, vote)
 

@@ -1,4 +1,4 @@
-"""The papers of a meeting that is over show what its members had, whatever was moved or renamed since."""
+"""Reads a finished meeting's papers as its members saw them, regardless of later moves and renamings."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -17,10 +17,10 @@ OVER = (MeetingStatus.CLOSED, MeetingStatus.CANCELLED)
 
 
 def ended_at(meeting: Meeting) -> datetime | None:
-    """Return the moment whose facts its papers show, or None while it is under way.
+    """Return the time as of which a finished meeting's papers are shown, or None if the meeting is not over.
 
-    That is its opening, before its results reach the sheets. Neither a record that was entered days later nor a
-    reopening moves that moment, unless something was added.
+    This is normally the opening, before the results affect the sheets. Entering the record days later or reopening the
+    meeting does not change it, unless something was added.
     """
     if meeting.status not in OVER:
         return None
@@ -44,10 +44,10 @@ def ended_at(meeting: Meeting) -> datetime | None:
 
 @contextmanager
 def as_held(meeting: Meeting) -> Iterator[Meeting]:
-    """Yield the meeting. If it is over, the block reads what was laid before it as it was then.
+    """Yield the meeting; if it is over, queries for departments, bodies and records return their state at the time.
 
-    Its own rows are read as they are, because they change only to correct the record. So are stored files: one that
-    has been destroyed or held back since must not go out again.
+    The meeting's own rows are read in their current state, because they change only to correct the record. So are
+    stored files: a file destroyed or blocked since must not be sent again.
     """
     moment = ended_at(meeting)
     if moment is None:

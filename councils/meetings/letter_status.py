@@ -1,4 +1,4 @@
-"""Gives each item of an agenda the present step of its 諮問書 or 答申書."""
+"""Finds the current step of each agenda item's consultation letter (諮問書) or opinion (答申書)."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -18,16 +18,19 @@ from nerima_core.web.steps import Button, Step, current_step
 
 @dataclass(frozen=True)
 class LetterCell:
-    """`step` is None where the reader has nothing to do. `is_outgoing` says that the tag `present_step` draws it."""
+    """The table cell that shows an agenda item's council letter and its next step.
+
+    `step` is None if the user has nothing to do. `is_outgoing` means that the `present_step` template tag renders it.
+    """
 
     letter: CouncilLetter | None = None
     step: Step | None = None
     is_outgoing: bool = False
-    warning: str = ""  # what keeps the letter from being finished, or makes an issued one wrong
+    warning: str = ""  # Why the draft cannot be finished, or why the issued letter is wrong.
 
     @property
     def is_unissued(self) -> bool:
-        """Say whether the letter is a draft, or is owed and not yet begun."""
+        """Whether the letter is a draft, or is required but not started."""
         if self.letter is not None:
             return self.letter.is_draft
         return self.step is not None and not self.step.optional
@@ -36,7 +39,7 @@ class LetterCell:
 def letter_cells(
     meeting: Meeting, lines: Sequence[Line], kind: LetterKind, *, may_write: bool, today: date
 ) -> dict[int, LetterCell]:
-    """Return the cells by the keys of their items. An item that needs no letter has none."""
+    """Return a dict from agenda item id to the status cell of its letter, omitting items that need no letter."""
     lines = [line for line in lines if line.item.consultation_id]
     if kind == LetterKind.OPINION:
         lines = [line for line in lines if line.outcome and line.outcome.result in queries.DECISIONS]
@@ -44,7 +47,7 @@ def letter_cells(
         kind=kind, consultation__in=[line.item.consultation_id for line in lines]
     )
     rows = rows.with_dispatch().select_related("consultation__body", "item__meeting__body", "upload", "publication")
-    # A correction's draft comes after the letter that it is to replace, and takes its place here.
+    # A draft correction sorts after the letter that it will replace, so it overwrites that letter here.
     letters: dict[int | None, CouncilLetter] = {
         letter.consultation_id: letter for letter in rows if may_write or not letter.is_draft
     }

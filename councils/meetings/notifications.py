@@ -1,4 +1,4 @@
-"""Notices of the council's work. Nobody is notified of their own step, nor of what the system takes over."""
+"""Notifications about council work. Users are not notified of their own actions or of the system's."""
 
 from collections.abc import Iterable
 
@@ -19,25 +19,31 @@ from nerima_core.organization.models.users import in_service
 from nerima_core.organization.permissions.grants import DEPARTMENT, STAFF
 
 _TASK_LENGTH = 60
-# In place of a closed item's words: a notice leaves by mail.
+# Replaces the details of a closed-session item, because notifications are also sent by email.
 ON_THE_PAGE = "閉会後に会議のページで確認してください。"
 
 
 def reviewers(actor: Actor) -> list[User]:
-    """Who answers a 確認依頼 of `actor`: the rest of the secretariat, else the office, which may settle minutes too."""
+    """Return the users who review minutes submitted by `actor` (確認依頼).
+
+    These are the other secretariat staff or, if there are none, the privacy office, which may also finalize minutes.
+    """
     today = timezone.localdate()
     return _others(holders([Role.SECRETARIAT], today), actor) or _others(holders([Role.OFFICE], today), actor)
 
 
 def request_review(minutes: Minutes, actor: Actor) -> None:
-    """Notify the reviewers of a 確認依頼."""
+    """Notify the reviewers that the minutes have been submitted for review (確認依頼)."""
     asked = [("minutes_to_review", minutes.meeting)]
     for user in reviewers(actor):
         tell(user, mailable(f"{minutes.meeting}の会議要録の確認依頼があります。"), minutes.get_absolute_url(), asked)
 
 
 def answer_review(minutes: Minutes, words: str, actor: Actor) -> None:
-    """Notify whoever made the last 確認依頼, while they still keep minutes."""
+    """Notify the user who last submitted the minutes for review (確認依頼) of the answer.
+
+    The user is skipped if no longer permitted to submit minutes.
+    """
     requests = minutes.history.filter(action="send_minutes").order_by("-history_id")
     sender = User.objects.filter(in_service(), pk=requests.values_list("history_user_id", flat=True).first())
     for user in _others(sender, actor):
@@ -53,7 +59,7 @@ def answer_review(minutes: Minutes, words: str, actor: Actor) -> None:
 
 
 def cancel_review(minutes: Minutes, actor: Actor) -> None:
-    """Notify both sides of the 確認依頼 that were made for the correction that is abandoned."""
+    """Notify the submitters and reviewers of a correction to the minutes that it has been abandoned."""
     begun = minutes.history.filter(action="correct_minutes").latest("history_id")
     requests = minutes.history.filter(action="send_minutes", history_id__gt=begun.history_id)
     senders = User.objects.filter(pk__in=requests.values("history_user_id"))
@@ -67,7 +73,7 @@ def cancel_review(minutes: Minutes, actor: Actor) -> None:
 
 
 def request_answer(row: FollowUp, actor: Actor) -> None:
-    """Notify the department that has to answer a 要対応事項."""
+    """Notify the department that must answer a follow-up (要対応事項)."""
     if row.department is None:
         return
     task = " ".join(row.task.split())
@@ -81,7 +87,10 @@ def request_answer(row: FollowUp, actor: Actor) -> None:
 def tell_departments(
     meeting: Meeting, words: str, actor: Actor, also: Iterable[AgendaItem] = (), page: str = "view_meeting"
 ) -> None:
-    """Notify the departments that have a proposal on the agenda or present an item, and those of `also`; each once."""
+    """Notify the staff of the departments that own a proposal on the meeting's agenda or present an item.
+
+    `also` adds agenda items whose departments to include. Each user is notified once.
+    """
     items = [*meeting.items.filter(is_removed=False).select_related("proposal__department"), *also]
     presenters = presenters_by_item(items)
     departments = {item.proposal.owner for item in items if item.proposal is not None}
@@ -91,7 +100,7 @@ def tell_departments(
 
 
 def tell_result(outcome: Outcome, actor: Actor) -> None:
-    """Notify whoever presented the item."""
+    """Notify the presenting departments of an agenda item's result."""
     if outcome.item.is_closed:
         _tell_presenters(outcome.item, mailable(f"の結果が記録されました。結果と付帯意見は、{ON_THE_PAGE}"), actor)
         return
@@ -109,11 +118,11 @@ def tell_undo(item: AgendaItem, reason: str, actor: Actor) -> None:
 
 
 def _tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
-    """Notify the staff of the presenting departments, and of a closed item only those who may read it."""
+    """Notify the staff of the departments presenting the item; for a closed session, only those who may read it."""
     if isinstance(actor, SystemActor):
         return
     staff = _staff_of(departments_among(presenters_of(item)))
-    if item.proposal is not None:  # these get the proposal's own notice
+    if item.proposal is not None:  # The owning department already gets the proposal's notification.
         staff -= set(holders(DEPARTMENT, timezone.localdate(), item.proposal.owner))
     for user in _others(staff, actor):
         if not item.is_closed or rules.may_on(user, "read_speech", item):
@@ -126,7 +135,7 @@ def _staff_of(departments: Iterable[Department]) -> set[User]:
 
 
 def tell_secretariat(item: AgendaItem, words: str, actor: Actor) -> None:
-    """Notify it of what a step on a proposal has done to an item."""
+    """Notify the secretariat of a change to an agenda item. `words` follows the item's name in the message."""
     text = about(_name_of(item), mailable(words))
     for user in _others(holders([Role.SECRETARIAT], timezone.localdate()), actor):
         tell(user, Notice.quoting(text, item.title) if item.is_closed else text, item.meeting.get_absolute_url())

@@ -1,4 +1,4 @@
-"""The 開催通知 and the publication of minutes as outgoing papers."""
+"""The PaperKind classes for approving and issuing a convocation (開催通知) and publishing minutes."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -47,7 +47,10 @@ def _fields(options: Options) -> dict[str, Any]:
 
 
 class Convocations(PaperKind):
-    """A notice has no draft of its own: the meeting stands for it, with what is typed on the page of issue."""
+    """The convocation (開催通知) as an outgoing document.
+
+    It has no draft row: the Meeting serves as the draft, together with the options entered on the issue page.
+    """
 
     code, label, model, desk = convening.PAPER_KIND, "開催通知", Meeting, COUNCIL
     has_harmless_title = True
@@ -58,7 +61,7 @@ class Convocations(PaperKind):
     blank_number_note = "空欄のときは、通知の年度内の連番を付けます。"
 
     def describe(self, row: Any, options: Options) -> Description:
-        """Of the next notice, unless the row has `issued_on`: then of the one that is stored."""
+        """Describe the meeting's next convocation, or the stored one if `row` is annotated with `issued_on`."""
         day = getattr(row, "issued_on", None)
         number = Convocation.objects.get(meeting=row).document_number if day else options.get("document_number", "")
         return Description(f"{row}の開催通知", organ_name(), day or timezone.localdate(), number)
@@ -67,7 +70,7 @@ class Convocations(PaperKind):
         return Q(kind=self.code, options__document_number__regex=".")
 
     def page(self, row: Any, options: Options) -> str:
-        """The day, and an automatic number, are filled in at the issue."""
+        """Render a preview of the convocation, without the date and automatic number that are assigned on issue."""
         today, notice = timezone.localdate(), Convocation(**_fields(options))
         notice.document_number = notice.document_number or "（発出時に付番）"
         values = notice_values(notice, row, today, convening.replacement(row))
@@ -110,7 +113,7 @@ class Convocations(PaperKind):
         convening.preview_convocation(row, **_fields(options))
 
     def drafters(self, row: Any) -> set[int]:
-        """Whoever submits it has typed it."""
+        # A convocation has no separate drafter: whoever submits it has entered it.
         return set()
 
     def marks(self, keys: Collection[int]) -> dict[int, str]:
@@ -118,10 +121,13 @@ class Convocations(PaperKind):
         return dict.fromkeys(cancelled.values_list("pk", flat=True), "会議中止")
 
     def held_back(self) -> QuerySet[Meeting]:
-        """A notice with the old day, time or place must not go out; the meeting's task asks for a new one."""
+        """Return the meetings whose convocation must not be sent, because the date, time or place has changed.
+
+        The meeting's to-do prompts for a new convocation.
+        """
         is_moved = Q()
         for told, now in _TOLD.items():
-            # Not a negated equality, which would also hold where both are null.
+            # A negated equality would also match rows where both values are null.
             is_moved |= Q(**{f"convocation__{told}__lt": F(now)}) | Q(**{f"convocation__{told}__gt": F(now)})
         is_approved = Q(status=Status.DRAFT, approval=Approval.APPROVED)
         has_other_task = is_approved | Q(approval__in=(Approval.RETURNED, Approval.OWED)) | HAS_LAPSED
@@ -129,7 +135,7 @@ class Convocations(PaperKind):
         return moved.exclude(pk__in=Dispatch.objects.filter(has_other_task, kind=self.code).values("row"))
 
     def orphans(self, written: Sequence[Any] | None) -> list[int]:
-        """Nobody is invited to a meeting that was cancelled or has begun."""
+        """Return the ids of meetings that still have a draft convocation although they were cancelled or have begun."""
         over = Meeting.objects.exclude(status__in=_AHEAD).values_list("pk", flat=True)
         keys = over if written is None else [one.pk for one in written if one.status not in _AHEAD]
         drafts = Dispatch.objects.filter(kind=self.code, status=Status.DRAFT, row__in=keys)
@@ -153,7 +159,7 @@ class PublishedMinutes(PaperKind):
         return Description(f"{row}の公開", organ_name(), timezone.localdate())
 
     def page(self, row: Any, options: Options) -> str:
-        """As everybody will read it: without what was said in closed session."""
+        """Render the minutes as the public will see them, without what was said in closed session."""
         sheet = sheets.get(minutes_sheet.CODE)
         earlier = editions.published_corrections(row)
         notes = [{"day": format_date(one.corrected_on), "note": one.note} for one in earlier if one.corrected_on]

@@ -1,4 +1,4 @@
-"""Lists what waits for a meeting's agenda (付議待ち): proposals, other matters, and items that were carried over."""
+"""Lists the matters waiting for a meeting's agenda (付議待ち): proposals, carried-over items and others."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -24,11 +24,11 @@ _REPORTED_INSTEAD = (
 
 @dataclass(frozen=True)
 class WaitingMatter:
-    """One line of 付議待ち.
+    """A matter in the list of those waiting to be put on an agenda (付議待ち).
 
-    blocks    the kinds of block that a proposal goes into
-    caution   what to read before adding it; 「すべて次第に追加」 leaves it out
-    obstacle  why this meeting cannot take it
+    blocks    the kinds of agenda block that a proposal is added to
+    caution   a warning to read before adding the matter; "add all" (すべて次第に追加) skips such matters
+    obstacle  the reason why the matter cannot be added to this meeting
     """
 
     key: str
@@ -54,7 +54,7 @@ def carried_key(pk: int) -> str:
 
 
 def waiting_matters(meeting: Meeting, actor: Actor, day: date) -> list[WaitingMatter]:
-    """Return what was carried over, then the proposals in the order of their submission, then the other matters."""
+    """Return the matters waiting for the meeting's agenda: carried-over items, proposals by submission date, others."""
     carried = [
         WaitingMatter(carried_key(item.pk), item.title, item, detail=f"{item.presenter}　持越し")
         for item in carried_over(meeting)

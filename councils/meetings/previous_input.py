@@ -1,4 +1,4 @@
-"""What was typed for a step that has been undone. Its form offers that again."""
+"""Retrieves the input of an undone step, so that its form can be prefilled."""
 
 from typing import Any
 
@@ -8,7 +8,7 @@ from nerima_core.history.models import TrackedModel
 
 
 def typed_before(row: TrackedModel, undo: str, *names: str) -> dict[str, Any]:
-    """Return the values that the row had before the action `undo` last wrote it; none if that never happened."""
+    """Return the fields `names` as they were before the action `undo` last wrote the row; `{}` if it never did."""
     history = row.history.order_by("-history_id")  # type: ignore[attr-defined]
     undone = history.filter(action=undo).values("history_id")[:1]
     return history.filter(history_id__lt=Subquery(undone)).values(*names).first() or {}

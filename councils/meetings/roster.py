@@ -1,4 +1,4 @@
-"""The roster of a meeting: who is appointed on its day, whether or not the meeting names a term (期)."""
+"""Finds a meeting's roster: the members appointed on its date, whether or not the meeting names a term (期)."""
 
 from datetime import date
 
@@ -10,7 +10,7 @@ from nerima_core.history.errors import DomainError
 
 
 class AmbiguousTermError(DomainError):
-    """Several terms may include the day, since their dates are not known."""
+    """Raised when a date could belong to several terms of office (期), because their dates are unknown."""
 
     def __init__(self, day: date, terms: list[Term]) -> None:
         names = "、".join(map(str, terms))
@@ -21,7 +21,10 @@ class AmbiguousTermError(DomainError):
 
 
 def roster_of(body: Body, day: date, term: Term | None = None) -> list[Appointment]:
-    """One appointment for each member on `day`: those of the term, and those without one. Raises AmbiguousTermError."""
+    """Return one appointment for each member of the body on `day`.
+
+    Includes the appointments of `term` (by default the current term) and those with no term. Raises AmbiguousTermError.
+    """
     rows = Appointment.objects.as_of(day).filter(member__body=body).select_related("member", "term")
     if term is not None:
         rows = rows.filter(Q(term=term) | Q(term=None))
@@ -32,7 +35,11 @@ def roster_of(body: Body, day: date, term: Term | None = None) -> list[Appointme
 
 
 def _of_current_term(seats: list[Appointment], day: date) -> list[Appointment]:
-    """An unknown date does not limit an appointment, so terms that followed each other can all seem to be current."""
+    """Filter the appointments to the term of office that is current on `day`. Raises AmbiguousTermError.
+
+    Unknown dates do not limit an appointment, so consecutive terms can all appear current. Appointments with no term,
+    or with both dates known, are always included.
+    """
     terms = sorted({seat.term for seat in seats if seat.term}, key=lambda term: term.number)
     if len(terms) <= 1:
         return seats

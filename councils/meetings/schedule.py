@@ -1,4 +1,4 @@
-"""The coming meetings, as a department that plans a proposal needs them."""
+"""Lists upcoming meetings for a department that is planning a proposal."""
 
 from datetime import date
 
@@ -8,7 +8,10 @@ from registry.records.planning.deadlines import PlannedMeeting
 
 
 def planned_meetings(since: date, before: date) -> list[PlannedMeeting]:
-    """Those of the council and of an internal meeting; the other bodies take no proposals."""
+    """Return the upcoming meetings that can hear proposals, on or after `since` and before `before`.
+
+    Only the council and internal management bodies hear proposals.
+    """
     rows = Meeting.objects.filter(
         body__kind__in=[BodyKind.COUNCIL, BodyKind.MANAGEMENT],
         status__in=[MeetingStatus.PREPARING, MeetingStatus.CONVENED],

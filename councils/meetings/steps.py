@@ -1,4 +1,6 @@
-"""Finds the present step of a meeting's notice, packet, opening and minutes, by the rules of its services."""
+"""Determines the current step of a meeting's convocation, packet, opening and minutes, mirroring the
+services' rules.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -48,7 +50,10 @@ _BY_SECRETARIAT = "事務局が行います。"
 
 
 class MeetingSteps:
-    """`parts`: the agenda as read. `may`: those of ACTIONS that the user may do on the meeting."""
+    """Builds the workflow steps and summary cards of a meeting for one user.
+
+    `parts` is the loaded agenda. `may` is the subset of ACTIONS that the user may perform on the meeting.
+    """
 
     def __init__(self, meeting: Meeting, parts: Sequence[Part], user: User, may: set[str], today: date) -> None:
         self.meeting, self.parts, self.user, self.today = meeting, parts, user, today
@@ -60,7 +65,7 @@ class MeetingSteps:
 
     @cached_property
     def notice(self) -> Convocation | None:
-        """The 開催通知 that was sent."""
+        """The meeting's issued convocation (開催通知), or None."""
         notice = Convocation.objects.filter(meeting=self.meeting).first()
         if notice is not None:
             notice.meeting = self.meeting
@@ -68,7 +73,7 @@ class MeetingSteps:
 
     @cached_property
     def outdated(self) -> list[Blocker]:
-        """What differs from the present facts, the agenda first."""
+        """The blockers for an agenda or record sheets that differ from the current data, those of the agenda first."""
         return outdated_contents(self.meeting, self.parts)
 
     def _url(self, route: str) -> str:
@@ -82,7 +87,10 @@ class MeetingSteps:
         return Dispatch.objects.of(convening.PAPER_KIND, self.meeting.pk).exclude(status=Status.DROPPED).first()
 
     def notice_card(self) -> Card:
-        """The notice has no draft of its own: it is made from the meeting and its agenda."""
+        """Return the summary card with the current step of the convocation (開催通知).
+
+        The convocation has no draft row: it is generated from the meeting and its agenda.
+        """
         dispatch = self.notice_dispatch
         if self.has_opened or (dispatch is None and self.meeting.held_on < self.today):
             if self.meeting.convened_on is None:
@@ -163,16 +171,16 @@ class MeetingSteps:
 
     @cached_property
     def distributions(self) -> list[Distribution]:
-        """Packets and single papers, the newest first."""
+        """The meeting's distributions of whole packets and single papers, newest first."""
         return list(self.meeting.distributions.select_related("paper"))
 
     @property
     def packet(self) -> Distribution | None:
-        """The last whole packet that was made."""
+        """The most recently generated complete packet of meeting papers (資料一式), or None."""
         return next((made for made in self.distributions if made.paper is None), None)
 
     def _later_papers(self, packet: Distribution) -> list[StepLink]:
-        """Return the papers that were handed out after the packet, which may replace some of its pages."""
+        """Return download links for the papers distributed after the packet, which may replace some of its pages."""
         links = []
         for made in reversed(self.distributions):
             if made.paper and made.pk > packet.pk:
@@ -226,12 +234,12 @@ class MeetingSteps:
         if obstacle.action == "number_file_papers":
             return self._button("number_file_papers", "資料番号を付番", post=True)
         if obstacle.url == self._url("view_agenda"):
-            return None  # the agenda above the card shows it
+            return None  # The agenda above the card already shows the problem.
         labels = {"add_meeting_paper": "資料を追加", "clear_file": "検査の結果を確認"}
         return self._button("add_meeting_paper", labels.get(obstacle.action, "資料を確認"), obstacle.url)
 
     def all_present_label(self) -> str:
-        """Say what the one press records: it leaves out those who answered that they are absent or late."""
+        """Return the label of the button that marks everyone present, except those who replied absent or late."""
         excepted = self.meeting.attendances.seated().filter(answer__in=[Answer.ABSENT, Answer.LATE]).count()
         return f"{excepted}人を除き出席" if excepted else "全員出席"
 
@@ -288,7 +296,8 @@ class MeetingSteps:
         minutes = self.minutes
         if minutes is not None and rules.may_on(self.user, "view_minutes", minutes):
             page = minutes.get_absolute_url()
-            links = [link for link in links if link.label != "会議要録を表示"]  # a wait for 決裁 has such a link too
+            # Avoid a duplicate: a step awaiting approval (決裁) already has this link.
+            links = [link for link in links if link.label != "会議要録を表示"]
             if step.button is None or step.button.url != page:
                 links.append(StepLink("会議要録を表示", page))
         elif minutes is not None:

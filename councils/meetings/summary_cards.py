@@ -1,4 +1,4 @@
-"""Describes the cards under a meeting's agenda. Each keeps its place, and shows its present step."""
+"""The summary cards below a meeting's agenda. Each has a fixed position and shows its current step."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -15,9 +15,10 @@ class Stage:
 
 @dataclass(frozen=True)
 class Card:
-    """
-    stages  the whole way, such as 作成, 決裁, 発出, 送付
-    shows   what the template draws in place of the step's button: "outgoing", "making", "retry" or "sending"
+    """A summary card on the meeting page that shows the current step of one workflow.
+
+    stages  all stages of the workflow, such as drafting, approval, issue and sending (作成, 決裁, 発出, 送付)
+    shows   what the template renders instead of the step's button: "outgoing", "making", "retry" or "sending"
     """
 
     step: Step
@@ -26,6 +27,6 @@ class Card:
 
 
 def stages(labels: Sequence[str], present: str) -> list[Stage]:
-    """Mark those before `present` as done. An empty `present` says that all are."""
+    """Return a Stage for each label, marking those before `present` as done, or all if `present` is empty."""
     reached = labels.index(present) if present else len(labels)
     return [Stage(label, place < reached, place == reached) for place, label in enumerate(labels)]

@@ -1,4 +1,4 @@
-"""The tasks of preparing, holding and correcting a meeting, and the base of the secretariat's tasks."""
+"""To-dos for preparing, holding and correcting a meeting, and the base class for the secretariat's to-dos."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
@@ -39,7 +39,7 @@ from nerima_core.web.tasks.start_dates import last_of, last_written, local_day
 if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations
 
-_PREPARATION = timedelta(days=14)  # of a meeting without a 資料の期限
+_PREPARATION = timedelta(days=14)  # The lead time for a meeting with no deadline for papers (資料の期限).
 
 
 class _Preparation(TypedDict):
@@ -57,7 +57,10 @@ def keepers(day: date, roles: Sequence[Role] = (Role.SECRETARIAT,)) -> QuerySet:
 
 
 class Secretariats(TaskSource):
-    """The office only helps out, but has these while the secretariat has no account."""
+    """Base class for the council secretariat's to-dos.
+
+    They count as the privacy office's own only while no secretariat user can handle them.
+    """
 
     roles: Collection[str] = [Role.SECRETARIAT, Role.OFFICE]
 
@@ -66,14 +69,14 @@ class Secretariats(TaskSource):
         return rows if Role.SECRETARIAT in self.user.roles_today else rows.filter(~Exists(self.staff()))
 
     def staff(self) -> QuerySet:
-        """The assignments of those who could take a row's next step."""
+        """Return the role assignments of the users who could take a to-do's next step."""
         return keepers(self.day)
 
     def meetings_ahead(self) -> list[Meeting]:
         return self.shared("councils.meetings_ahead", lambda: list(deadlines.meetings_ahead()))
 
     def due_with_papers(self, task: Task, deadline: AgendaDeadline | None, key: str) -> Task:
-        """Lead the task of a waiting matter to its meeting, and make it due on that meeting's 資料の期限."""
+        """Return the task linked to the deadline's meeting and due on its deadline for papers (資料の期限), if any."""
         if deadline is None:
             return task
         task = replace(task, step_url=deadline.url(key))
@@ -85,7 +88,7 @@ class Secretariats(TaskSource):
 
 @register
 class MeetingsAhead(Secretariats):
-    """It also lists those that should have been opened, closed or cancelled."""
+    """To-dos for upcoming meetings, and for past ones that still need to be opened, closed or cancelled."""
 
     code = "meetings"
     title = "開催予定の会議"
@@ -136,12 +139,16 @@ class MeetingsAhead(Secretariats):
             task = self.line(row, verb="会議の開催を待つ", detail=detail, is_awaited=True)
             return replace(task, countdown=Countdown((row.held_on - self.day).days))
         begins_on = self.day if step else row.papers_due_on or row.held_on - _PREPARATION
-        # A meeting is held on its day, also on a closed one.
+        # Count calendar days: a meeting takes place on its date even if that is a holiday.
         countdown = Countdown((row.held_on - self.day).days)
         return self.line(row, detail=detail, countdown=countdown, begins_on=begins_on, **step)
 
     def _reissue_task(self, row: WithAnnotations[Meeting, _Preparation]) -> Task | None:
-        """Owed at once, since the members still go by the old notice. From the 決裁依頼 on, its dispatch has it."""
+        """Return a to-do to reissue the convocation if the meeting's date, time or place has changed, or else None.
+
+        It is due immediately, since members still rely on the old convocation. After the approval request (決裁依頼),
+        the Dispatch provides the to-do.
+        """
         is_moved = row.status == MeetingStatus.CONVENED and hasattr(row, "convocation") and row.convocation.is_outdated
         if not is_moved or Dispatch.objects.of(NOTICE_KIND, row.pk).submitted().exists():
             return None
@@ -165,7 +172,10 @@ class MeetingsAhead(Secretariats):
         return self.read(self.permitted(cancelled, ("view_meeting",)))
 
     def dates(self, row: WithAnnotations[Meeting, _Preparation]) -> Iterator[Due]:
-        """Never late here: whether papers or answers are still missing, the meeting's own page says."""
+        """Yield calendar entries for the meeting and its deadlines for papers and replies.
+
+        They are never marked overdue; the meeting's page shows what is still missing.
+        """
         yield from self.entry(row, is_event=True, starts_at=row.starts_at, ends_at=row.ends_at, place=row.place)
         days = {
             "資料の提出期限": row.papers_due_on,
@@ -179,7 +189,7 @@ class MeetingsAhead(Secretariats):
 
 @register
 class MeetingsToCorrect(TaskSource):
-    """Closed meetings whose outcomes or attendance were changed, until results, quorum and minutes fit again."""
+    """To-dos for closed meetings whose results, quorum and minutes are inconsistent after a later change."""
 
     code = "meetings_to_correct"
     title = "訂正が必要な会議の記録"

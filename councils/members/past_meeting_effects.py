@@ -1,4 +1,4 @@
-"""What an edit of a body, its rule, a term, a member or a seat would change in the meetings that are over."""
+"""Finds how editing a body, its rule, a term, a member or an appointment would change closed meetings."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -14,16 +14,19 @@ from councils.models.members import overlap
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.edit_effects import on_referring_rows
 
-_NAMED = 5  # meetings in one message
+_NAMED = 5  # The maximum number of meetings named in one message.
 
 
 def on_closed_meetings(stored: Model | None, row: Model) -> list[str]:
-    """Return the `Effects` of a council's master."""
+    """Return descriptions of the closed meetings that saving the council master-data row `row` would change.
+
+    If there are none, falls back to the default `Effects` callback, `on_referring_rows`.
+    """
     return ClosedMeetings().changes_by([row]) or on_referring_rows(stored, row)
 
 
 class ClosedMeetings:
-    """Reads them once, however many edits are compared."""
+    """Compares closed meetings before and after edits to master data, loading them once for all comparisons."""
 
     @cached_property
     def _meetings(self) -> list[Meeting]:
@@ -35,7 +38,10 @@ class ClosedMeetings:
         return [row for model in (Body, BodyRule, Term, Member, Appointment) for row in model._default_manager.all()]
 
     def changes_by(self, edited: Iterable[Model]) -> list[str]:
-        """Name the meetings that would read otherwise, the newest first. Call it before `edited` is saved."""
+        """Describe the closed meetings whose record would change if `edited` were saved, newest first.
+
+        Call this before saving the rows.
+        """
         if not self._meetings:
             return []
         before = _Masters(self._stored)
@@ -43,7 +49,8 @@ class ClosedMeetings:
         found = []
         for meeting in self._meetings:
             rule = after.rule_of(meeting)
-            # A change from a day on has already ended the former rule when its successor is compared.
+            # When a rule changes from a given date, the previous rule has already been ended by the time the new one is
+            # compared.
             former = before.rule_of(meeting) or (rule and before.last_begun_rule(meeting))
             pairs = zip(before.figures(meeting, former), after.figures(meeting, rule), strict=True)
             if changes := [f"{label} {old} → {new}" for (label, old), (_, new) in pairs if old != new]:
@@ -54,7 +61,7 @@ class ClosedMeetings:
 
 
 class _Masters:
-    """Where two rows have one key, the first holds."""
+    """An in-memory index of council master data by model and id. Of two rows with the same id, the first wins."""
 
     def __init__(self, rows: Iterable[Model]) -> None:
         self.rows: dict[type[Model], dict[int | None, Any]] = defaultdict(dict)
@@ -62,7 +69,7 @@ class _Masters:
             self.rows[type(row)].setdefault(row.pk or -place, row)
 
     def figures(self, meeting: Meeting, rule: BodyRule | None) -> list[tuple[str, str]]:
-        """Return the labels and values that a meeting takes from these rows."""
+        """Return the (label, value) pairs that the meeting derives from the master data, such as its quorum."""
         body = self.rows[Body][meeting.body_id]
         roll = list(meeting.attendances.all())
         seated = [row for row in roll if self._is_seated(row, meeting.held_on)]

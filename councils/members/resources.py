@@ -1,4 +1,4 @@
-"""The register `members` (委員名簿) for import and export: one row is one appointment."""
+"""Import and export of the member roster (委員名簿), the register `members`. Each row is one appointment."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -48,13 +48,16 @@ from nerima_core.exchange.versioned import ID, id_text, is_number
 from nerima_core.history.write_context import Actor
 
 _MARKS = {"◎": Office.CHAIR, "○": Office.VICE_CHAIR, "〇": Office.VICE_CHAIR}
-# Fields of the models whose column has another attribute.
+# Model fields whose import column has a different attribute name.
 _COLUMNS = {"surname": "name", "given_name": "name"}
 _IN_MEETINGS = ("name", "starts_on", "ends_on")
 
 
 class MemberResource(RegisterResource):
-    """委員名簿. A term or a category that is not registered yet is created, with a note."""
+    """The import and export resource for the member roster (委員名簿).
+
+    An import creates any term or category that is not registered yet, and reports it in a remark.
+    """
 
     id = Column("id", ID, note="委嘱の、このシステムの番号。新しい委嘱は空欄")
     body = Column("body", "審議体", BodyName(), also=("審議会", "審議会名", "会議名"), note="一つだけなら空欄")
@@ -81,16 +84,19 @@ class MemberResource(RegisterResource):
     source_note = Column("source_note", "備考", also=("出典・注記", "摘要"))
 
     def get_queryset(self) -> QuerySet[Appointment]:
-        """Every appointment, in the order of the rosters."""
+        """Return all appointments in roster order."""
         return Appointment.objects.order_by("member__body", "term__number", "position", "pk")
 
     def iter_queryset(self, queryset: QuerySet[Appointment]) -> Iterator[dict[str, Any]]:
-        """The state of each appointment."""
+        """Return an iterator over the appointments' column values, one dict each."""
         names = category_names()
         return (_state(seat, names) for seat in _with_details(queryset))
 
     def open_book(self, dataset: Dataset) -> None:
-        """All bodies and rosters: a municipality has some hundreds of appointments."""
+        """Load all bodies, terms, members and appointments into memory before the import.
+
+        A municipality has only a few hundred appointments.
+        """
         self.has_chair_mark = "氏名" in dataset.headers and any("◎" in str(name) for name in dataset["氏名"])
         self.bodies = self.fields["body"].widget.bodies = list(Body.objects.all())
         for body in self.bodies if self.locking else ():
@@ -107,11 +113,14 @@ class MemberResource(RegisterResource):
         for pk, day in Attendance.objects.filter(came=True).values_list("appointment", "meeting__held_on"):
             self.attended[pk].append(day)
         self.closed_meetings = ClosedMeetings()
-        self.rows: dict[int, RosterRow] = {}  # by line
-        self.taken: dict[int, int] = {}  # appointment → the line that is about it
+        self.rows: dict[int, RosterRow] = {}  # Keyed by line number.
+        self.taken: dict[int, int] = {}  # appointment id → the line that refers to it
 
     def find(self, draft: Draft, row: Any) -> Faults:
-        """By 管理番号, else by body, name and term or period."""
+        """Match the imported row to an existing appointment, set it on `draft`, and return any errors.
+
+        Matches by id (管理番号) if given, otherwise by body, name and term or period.
+        """
         self.row = row
         seat = None
         if text := id_text(row):
@@ -131,7 +140,10 @@ class MemberResource(RegisterResource):
         return {"": [f"{other}行目と同じ委嘱です。"]} if other != draft.line else {}
 
     def _cells(self, row: Any) -> dict[str, Any] | None:
-        """The row's values before they are read into its draft; None if a cell is wrong, which is reported there."""
+        """Return the row's cleaned values for matching, or None if a cell is invalid.
+
+        The error is reported later, when the row is read into its draft.
+        """
         trial = Draft(0)
         present = [column for column in self.columns if row.get(column.label) is not None]
         try:
@@ -158,14 +170,15 @@ class MemberResource(RegisterResource):
         return seats_named(roster, surname, given, cells.get("distinction", ""))
 
     def settle(self, draft: Draft) -> None:
-        """Bring the columns that only offices' own files have into the register's, and fill in body and term."""
+        """Convert the draft's alternative columns to the standard ones, and fill in the body and term of a new row."""
         values = draft.values
         self._settle_name(draft)
         for name, day in zip(("starts_on", "ends_on"), values.pop("period", (None, None)), strict=True):
             if day and not values.get(name):
                 values[name] = day
         if draft.standing is not None:
-            # The days of the term, which the list of members prints for a seat without its own, are no change.
+            # The member list prints the term's dates for an appointment without its own, so those do not count as a
+            # change.
             for name, day in (("starts_on", draft.standing.first_day), ("ends_on", draft.standing.last_day)):
                 if values.get(name) == day:
                     values.pop(name, None)
@@ -185,7 +198,7 @@ class MemberResource(RegisterResource):
                 words = f"「（{printed.distinction}）」を同姓の区別と読みました。注記であれば、氏名を修正してください。"
                 draft.questions.append(Question("氏名", words, is_risky=True))
         if draft.standing is not None and name_key(values["name"]) == name_key(draft.standing.member.surname):
-            values["name"] = draft.state["name"]  # a surname alone takes no given name away
+            values["name"] = draft.state["name"]  # A surname alone does not erase the stored given name.
         word = "".join(values.get("category", "").split())
         if word in (*OFFICES, "委員"):
             del values["category"]
@@ -193,7 +206,8 @@ class MemberResource(RegisterResource):
         if (office := OFFICES.get(word) or _MARKS.get(printed.mark)) and not values.get("offices"):
             values["offices"] = (Holding(office.value),)
             words = f"「{word if word in OFFICES else printed.mark}」を{office.label}として読みました。"
-            is_guess = word not in OFFICES and not self.has_chair_mark  # alone, ○ may as well mark the chair
+            # Without a ◎ anywhere in the file, ○ might mark the chair.
+            is_guess = word not in OFFICES and not self.has_chair_mark
             draft.remarks.append(Remark("役職", words, is_guess=is_guess))
         elif (office := OFFICES.get(printed.post)) and office not in [held.office for held in values["offices"]]:
             words = f"氏名にある「{printed.post}」と異なります。役職の列の値でよいか確認してください。"
@@ -216,11 +230,11 @@ class MemberResource(RegisterResource):
         return [term for term in self.terms.values() if term.body_id == body.pk and term.pk]
 
     def title_of(self, draft: Draft, row: Any) -> str:
-        """「第7期　中村　三郎」."""
+        """Return the imported row's label: its term and name, such as 「第7期　中村　三郎」."""
         return "\u3000".join(filter(None, (plain(row.get(label)) for label in ("期", "氏名", "名"))))
 
     def faults_of(self, draft: Draft) -> Faults:
-        """What the pages of members would refuse of this row alone."""
+        """Validate one imported appointment on its own, as the member forms would, and return its errors by column."""
         if faults := self._place_faults(draft):
             return faults
         row = self._roster_row(draft)
@@ -271,7 +285,7 @@ class MemberResource(RegisterResource):
         }
 
     def _roster_row(self, draft: Draft) -> RosterRow:
-        """The rows that writing the draft would save."""
+        """Build the appointment and related objects that importing the draft would save, without saving them."""
         seat = copy(draft.standing) if draft.standing else Appointment()
         seat.member, seat.term = self._member(draft), self._term(draft)
         category = self._category(draft)
@@ -317,7 +331,7 @@ class MemberResource(RegisterResource):
         return found
 
     def check_together(self) -> None:
-        """Names that nothing tells apart, and offices held twice, in the rosters as they would be afterwards."""
+        """Add errors to the drafts that would leave a roster with indistinguishable names or an office held twice."""
         written = {row.seat.pk for row in self.rows.values()}
         namesakes: dict[tuple[int, str], list[Appointment]] = defaultdict(list)
         officers: dict[int, list[tuple[Appointment, OfficeHolding]]] = defaultdict(list)
@@ -339,7 +353,7 @@ class MemberResource(RegisterResource):
                 enter(row.seat, row.offices)
 
     def twins_asked(self) -> plausibility_questions.Asked:
-        """Names that are nearly those of the body's members, past or present, and categories likewise."""
+        """Yield questions about names and categories that nearly match existing ones, including past members' names."""
         known = [(pk, _state(seat, {})["name"]) for pk, seats in self.by_body.items() for seat in seats]
         yield from plausibility_questions.of_twins_within("body", self.drafts, self.fields["name"], known, name_key)
         yield from plausibility_questions.of_twins(self.drafts, self.fields["category"], self.names.values())
@@ -359,11 +373,11 @@ class MemberResource(RegisterResource):
         return []
 
     def kind_of(self, draft: Draft) -> str:
-        """新しい委嘱 or 訂正."""
+        """Return the label for the imported row's kind of change: new appointment (新しい委嘱) or correction (訂正)."""
         return "新しい委嘱" if draft.is_new else "訂正"
 
     def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
-        """All rows of the file, in its order."""
+        """Save the imported appointments in file order."""
         write_roster([self.rows[draft.line] for draft in drafts], actor=actor, action=ACTION, reason=reason)
 
 
@@ -395,7 +409,7 @@ def _member_key(member: Member) -> tuple[int, str, str]:
 
 
 def _field_faults(row: RosterRow) -> Faults:
-    """Texts that are too long."""
+    """Return the field validation errors, such as overlong text, of the row's member, appointment and category."""
     faults: Faults = {}
     for entry in filter(None, (row.seat.member, row.seat, row.category)):
         try:
@@ -421,7 +435,10 @@ def _day_faults(row: RosterRow) -> Faults:
 
 
 def _office_faults(row: RosterRow, officers: list[tuple[Appointment, OfficeHolding]]) -> list[Fault]:
-    """As `OfficeHolding.clean`: one holder of an office at a time, and nobody holds both."""
+    """Return an error if an office would have two holders at once, or one member would hold both offices.
+
+    Mirrors `OfficeHolding.clean`.
+    """
     seat = row.seat
     for place, office in enumerate(row.offices):
         period = (office.starts_on or seat.first_day, office.ends_on or seat.last_day)
@@ -439,5 +456,5 @@ def _office_faults(row: RosterRow, officers: list[tuple[Appointment, OfficeHoldi
 
 
 def register_members() -> None:
-    """Called once, while the application starts."""
+    """Register the member roster for import and export. Call once at startup."""
     registers.register(registers.Register("members", "委員名簿", MemberResource, "member_list"))

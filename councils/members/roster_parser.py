@@ -1,4 +1,4 @@
-"""The cells of a roster (委員名簿) as offices write them: name, term, offices and period."""
+"""Parses the cells of an imported member roster (委員名簿): name, term, offices and period."""
 
 import re
 from datetime import date
@@ -11,12 +11,13 @@ from nerima_core.common.text import name_key
 from nerima_core.common.values import Read, dates
 from nerima_core.exchange.cells import Day, Name, Text, UnknownValueError, Value, day_of, plain
 
-UNKNOWN = "不明"  # what the list of members exports for an empty value
+UNKNOWN = "不明"  # "Unknown": what the member list exports for an empty value.
 MOST_TERMS = 999
 Period = tuple[date | None, date | None]
 
 _NAME = re.compile(r"(?P<mark>[◎○〇]?)\s*(?P<name>.*?)\s*(?:[（(](?P<distinction>[^（）()]{1,2})[）)])?", re.S)
-# A post before or behind the name; joined to it, not where it ends another word (町会長, 元会長).
+# Matches a title before or after the name. A title joined to the name does not count if it ends another word (町会長,
+# 元会長).
 _POST = r"副?(?:会長|委員長)|委員"
 _POSTED = re.compile(
     rf"\A(?P<before>{_POST})[\s：:]+|(?<=..)(?:[\s・／/]*[（(]\s*|[\s・／/]+|(?<![町部協議治合究員副元前会生童育査]))"
@@ -27,7 +28,7 @@ OFFICES = {"会長": Office.CHAIR, "委員長": Office.CHAIR, "副会長": Offic
 
 
 class Holding(NamedTuple):
-    """An office with its days; without them, for the whole appointment."""
+    """An office, such as chair, with its dates. Without dates, it is held for the whole appointment."""
 
     office: str
     starts_on: date | None = None
@@ -35,7 +36,10 @@ class Holding(NamedTuple):
 
 
 class PrintedName(NamedTuple):
-    """「◎中村（三）」 in its parts; `name` has one full-width blank between surname and given name."""
+    """The parts of a printed member name such as 「◎中村（三）」.
+
+    `name` has one full-width space between the surname and the given name.
+    """
 
     mark: str
     name: str
@@ -44,7 +48,7 @@ class PrintedName(NamedTuple):
 
 
 def read_name(value: Any) -> PrintedName:
-    """The parts of a name's cell."""
+    """Split a roster's name cell into its mark, name, namesake distinction and title."""
     text = plain(value)
     post = _POSTED.search(text)
     found = _NAME.fullmatch(_POSTED.sub("", text, count=1))
@@ -55,13 +59,16 @@ def read_name(value: Any) -> PrintedName:
 
 
 def known_text(value: Any) -> str:
-    """The text of a cell; empty for 不明."""
+    """Return the cell's text, or "" if it says "unknown" (不明)."""
     text = plain(value)
     return "" if text == UNKNOWN else text
 
 
 def read_period(text: str) -> Read[Period]:
-    """「令和6年4月1日～令和8年3月31日」, either end open. ValueError or ValidationError says what is wrong."""
+    """Parse a date range such as 「令和6年4月1日～令和8年3月31日」; either end may be open.
+
+    Raises ValueError or ValidationError.
+    """
     period = dates.read_period(text.replace(UNKNOWN, ""))
     if period is None:
         raise ValueError("期間は「令和6年4月1日～令和8年3月31日」のように入力してください。")
@@ -70,30 +77,29 @@ def read_period(text: str) -> Read[Period]:
 
 
 class KnownText(Name):
-    """A name, or 不明 for none."""
+    """An import widget for a name, which reads "unknown" (不明) as empty."""
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
-        """The text on one line."""
         return super().clean(known_text(value))
 
 
 class MemberName(KnownText):
-    """氏名."""
+    """An import widget for a member's name (氏名)."""
 
     kind = ValueKind.PERSON
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
-        """The name without its mark, distinction and post."""
+        """Return the member's name without its mark, namesake distinction and title."""
         return read_name(value).name
 
 
 class BodyName(Value):
-    """審議体, by its name or its short name."""
+    """An import widget that finds a council body (審議体) by its name or short name."""
 
     bodies: list[Body]
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Body | None:
-        """The body; None for an empty cell."""
+        """Return the council body named in the cell, or None for an empty cell."""
         text = plain(value)
         body = body_named(text, self.bodies) if text else None
         if text and body is None:
@@ -103,10 +109,10 @@ class BodyName(Value):
 
 
 class TermNumber(Value):
-    """期: 第7期, or 7."""
+    """An import widget for a term number (期), written as 第7期 or 7."""
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int | None:
-        """The number; None for an empty cell."""
+        """Return the term number in the cell, or None for an empty cell."""
         text = name_key(plain(value))
         found = re.fullmatch(r"第?([0-9]{1,4})期?", text)
         if text and not (found and 0 < int(found[1]) <= MOST_TERMS):
@@ -114,23 +120,26 @@ class TermNumber(Value):
         return int(found[1]) if found else None
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
-        """「第7期」."""
+        """Format a term number as in 「第7期」."""
         return f"第{value}期" if value else ""
 
 
 class PeriodText(Text):
-    """任期: both days in one cell."""
+    """An import widget for an appointment period (任期), with both dates in one cell."""
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Period:
-        """The first and the last day."""
+        """Return the first and last date of the period in the cell; a missing date is None."""
         return self.used(read_period(text), kwargs.get("draft")) if (text := known_text(value)) else (None, None)
 
 
 class Offices(Text):
-    """役職: 「会長」, or 「副会長（2024-04-01～2025-03-31）、会長（2025-04-01～）」."""
+    """An import widget for a member's offices (役職), each with optional dates.
+
+    Examples: 「会長」, 「副会長（2024-04-01～2025-03-31）、会長（2025-04-01～）」.
+    """
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> tuple[Holding, ...]:
-        """The offices; 委員 is none."""
+        """Return the offices listed in the cell. "Member" (委員) is accepted but is not an office."""
         holdings = []
         for part in filter(None, (part.strip() for part in re.split("[、\n]", plain(value)))):
             found = _OFFICE.fullmatch(part)
@@ -144,7 +153,7 @@ class Offices(Text):
         return tuple(holdings)
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
-        """The offices, with their days where they have any."""
+        """Format a member's offices as cell text, with their dates if they have any."""
         day = Day().render
         return "、".join(
             Office(office).label + (f"（{day(first)}～{day(last)}）" if first or last else "")
@@ -152,5 +161,8 @@ class Offices(Text):
         )
 
     def same(self, old: Any, new: Any) -> bool:
-        """An office named without days is the one that is registered, whatever its days."""
+        """Return whether the imported offices equal the stored ones.
+
+        A single office without dates matches the last stored office, whatever its dates.
+        """
         return tuple(old or ()) == new or bool(old and new == (Holding(old[-1].office),))

@@ -1,4 +1,4 @@
-"""The task of registering a body's next term."""
+"""The to-do for registering a body's next term of office."""
 
 from datetime import timedelta
 
@@ -16,7 +16,10 @@ _QUARTER = timedelta(days=90)
 
 @register
 class EndingTerms(TaskSource):
-    """Around its last day only: a body may also have come to its end."""
+    """To-dos for bodies whose latest term of office ends within 90 days before or after today.
+
+    The to-do then lapses, because the body may have been dissolved.
+    """
 
     code = "ending_terms"
     title = "任期が満了する審議体"

@@ -1,4 +1,4 @@
-"""会議要録: drafting, editing, publishing and correcting minutes, and their import.
+"""Minutes (会議要録): drafting, editing, publishing, correcting and importing them.
 
 Start at `services/minutes.py`.
 """

@@ -1,4 +1,4 @@
-"""Finds the speakers of minutes who are not among those present, by the attendance as it stands now."""
+"""Finds speakers in the minutes who were not present, according to the current attendance record."""
 
 from collections.abc import Iterable
 
@@ -11,14 +11,17 @@ from councils.models import Meeting, Minutes, Office, Utterance
 
 
 def speakers_of(meeting: Meeting, titles: Iterable[str] = ()) -> Speakers:
-    """Return who may speak: the usual roles, the members, the 区側 and `titles`."""
+    """Return the meeting's possible speakers: standard roles, members, the municipality's staff (区側) and `titles`."""
     members = [row.member for row in meeting.attendances.select_related("appointment__member")]
     names = [Name(member.surname, member.distinction, member.given_name) for member in members]
     return Speakers(names, [*ward_side_of(meeting), *titles])
 
 
 def absentees(minutes: Minutes, rows: Iterable[Utterance]) -> list[str]:
-    """Return those speakers of `rows` in their order. Nobody attends a written meeting, so it has none."""
+    """Return the speakers in `rows` who were not recorded as present, in order of appearance.
+
+    Returns `[]` for a meeting held in writing, which nobody attends.
+    """
     meeting = minutes.meeting
     labels = dict.fromkeys(label for row in rows for label in titles_in(row.speaker))
     if meeting.is_written or not labels:

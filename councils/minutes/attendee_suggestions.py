@@ -1,4 +1,7 @@
-"""The titles that are offered as an item's explainer and as 区側の出席者. None counts until somebody chooses it."""
+"""Suggests job titles for an item's explainer and the municipality's attendees (区側の出席者).
+
+A suggestion has no effect until a user selects it.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
@@ -9,7 +12,7 @@ from councils.models import AgendaItem, Meeting
 
 
 def heads_of(items: Iterable[AgendaItem], day: date) -> dict[int, dict[str, str]]:
-    """Return a dict from each item's key to its presenting departments' names on `day` and their heads' titles."""
+    """Return a dict from agenda item id to {presenting department's name on `day`: its head's title}."""
     found: dict[int, dict[str, str]] = defaultdict(dict)
     for key, presenters in presenters_by_item(items).items():
         found[key] = {acting.name: _head(acting.name, acting.head_title) for acting in acting_for(presenters, day)}
@@ -17,7 +20,10 @@ def heads_of(items: Iterable[AgendaItem], day: date) -> dict[int, dict[str, str]
 
 
 def regulars_of(meeting: Meeting) -> list[str]:
-    """Return who came to the body's last meeting other than for an item; the secretariat's head comes for both."""
+    """Return the job titles of the staff at the body's previous meeting, except those who came to present an item.
+
+    The head of the secretariat is included even after presenting an item.
+    """
     earlier = Meeting.objects.filter(body=meeting.body, held_on__lte=meeting.held_on, ward_attendees__is_removed=False)
     last = earlier.exclude(pk=meeting.pk).first()
     if last is None:
@@ -30,12 +36,12 @@ def regulars_of(meeting: Meeting) -> list[str]:
 
 
 def explainers_of(items: Collection[AgendaItem]) -> list[str]:
-    """Return the entered explainers one by one."""
+    """Return a flat list of the job titles entered as explainers (説明者) of the agenda items."""
     return [title for item in items for title in titles_in(item.explainer)]
 
 
 def titles_in(text: str) -> list[str]:
-    """Split a list of titles at 「、」 and at the ends of its lines, keeping each once."""
+    """Split text into distinct job titles at 「、」 and at line breaks."""
     parts = (part.strip() for part in text.replace("、", "\n").splitlines())
     return list(dict.fromkeys(filter(None, parts)))
 

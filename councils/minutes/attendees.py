@@ -1,4 +1,4 @@
-"""Finds who of the 区側 may be named to a reader from whom some items are hidden."""
+"""Finds which municipal attendees (区側) may be shown to a reader from whom some items are hidden."""
 
 from collections.abc import Collection, Sequence
 
@@ -13,9 +13,10 @@ def ward_side_without(
     hidden: Collection[AgendaItem],
     utterances: Sequence[Utterance],
 ) -> str:
-    """Leave out those who came only for the `hidden` of the meeting's `items`, as a title tells the 課.
+    """Return the list of municipal attendees `ward_side` without those who came only for the `hidden` items.
 
-    The secretariat attends the whole meeting, whatever it presents. ほか says that the list is not whole.
+    A job title would reveal the department concerned. The secretariat attends the whole meeting, whatever it presents.
+    "And others" (ほか) is appended to a shortened list.
     """
     shown = [item for item in items if item not in hidden and not item.is_removed]
     hidden_keys = {item.pk for item in hidden}

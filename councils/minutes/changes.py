@@ -1,4 +1,4 @@
-"""What has changed in the record of a meeting since its minutes were made from it."""
+"""Finds what has changed in a meeting's record since its minutes were generated."""
 
 from itertools import pairwise
 
@@ -15,7 +15,10 @@ _TYPING = ("edit_minutes", "abandon_minutes_correction")
 
 
 def outdated_headings(minutes: Minutes) -> dict[str, str]:
-    """Their present values, where known. The trail tells which a person typed or imported; those stay."""
+    """Return a dict from field name to current value for the minutes' header fields that differ from the meeting.
+
+    Fields that were entered by hand or imported, according to the audit trail, are excluded.
+    """
     trail = list(Minutes.history.filter(id=minutes.pk).order_by("history_id"))
     if not trail or trail[0].action != "begin_minutes":
         return {}
@@ -30,12 +33,15 @@ def outdated_headings(minutes: Minutes) -> dict[str, str]:
 
 
 def following_headings(minutes: Minutes) -> dict[str, str]:
-    """Return the headings that a draft shows in place of its stored ones. Settled minutes have none."""
+    """Return the current header values that draft minutes show instead of their stored ones; `{}` once finalized."""
     return {} if minutes.settled_on else outdated_headings(minutes)
 
 
 def minutes_changes(minutes: Minutes) -> list[ChangedFact]:
-    """List the headings, explainers, results and closings that changed since the settling; none once published."""
+    """Return the changes to header fields, explainers, results and closed status since the minutes were finalized.
+
+    Returns `[]` for published minutes.
+    """
     if minutes.status == MinutesStatus.PUBLISHED:
         return []
     outdated = outdated_headings(minutes) if minutes.settled_on else {}
@@ -50,7 +56,10 @@ def minutes_changes(minutes: Minutes) -> list[ChangedFact]:
 
 
 def _closed_since_settling(minutes: Minutes) -> list[ChangedFact]:
-    """List the items that were still open at the settling, since nobody has checked what the text tells of them."""
+    """Return a change for each agenda item made non-public after the minutes were finalized.
+
+    Nobody has checked what the text reveals about these items.
+    """
     if not minutes.settled_on:
         return []
     settlings = Minutes.history.filter(id=minutes.pk, action="settle_minutes").order_by("-history_id")
@@ -63,7 +72,7 @@ def _closed_since_settling(minutes: Minutes) -> list[ChangedFact]:
 
 
 def outdated_explainers(minutes: Minutes) -> list[ChangedFact]:
-    """List the items whose explainer is no longer the one that settled minutes print."""
+    """Return a change for each agenda item whose explainer differs from the one in the finalized minutes."""
     if not (minutes.settled_on and minutes.follows_record):
         return []
     is_said = Q(kind="", is_removed=False, speaker=F("item__explainer"), text__regex=EXPLANATION_LINE)

@@ -1,4 +1,4 @@
-"""Finds what the public text of minutes gives away of closed items: a title, or a shared vote or condition."""
+"""Finds what public minutes reveal about closed-session items: a title, or a shared vote or condition."""
 
 from collections.abc import Iterable, Iterator
 
@@ -10,14 +10,17 @@ from councils.models.minutes import HEADINGS
 from nerima_core.common.text import name_key
 from nerima_core.history.errors import DomainError
 
-# Shorter words are searched only as the whole title of one of the meeting's own items, since they occur anywhere.
+# Shorter strings occur anywhere, so they are searched for only as the full title of an item on this meeting's agenda.
 _DISTINCTIVE_LENGTH = 6
 _OUTCOME_TEXTS = {"conditions": "条件", "opinion": "付帯意見", "dissent": "反対の意見"}
 _ENDING = name_key("について")
 
 
 def leaks_in(minutes: Minutes) -> list[str]:
-    """Return each finding as a phrase, such as 「…について（非公開の議題名）」."""
+    """Return a phrase for each place where the public minutes reveal something about a closed-session item.
+
+    Example: 「…について（非公開の議題名）」.
+    """
     if not minutes.meeting.is_public:
         return []
     closed = _closed_items()
@@ -30,7 +33,10 @@ def leaks_in(minutes: Minutes) -> list[str]:
 
 
 def leak_warnings(minutes: Minutes) -> list[str]:
-    """Return the findings of settled or published minutes as one sentence with its way out, or an empty list."""
+    """Return a one-element list warning that the minutes reveal closed-session items, or `[]` if they do not.
+
+    For finalized or published minutes. The warning says how to fix the problem.
+    """
     leaks = leaks_in(minutes)
     if not leaks:
         return []
@@ -48,7 +54,10 @@ def require_no_closed_title(minutes: Minutes, note: str) -> None:
 
 
 def _closed_items() -> list[AgendaItem]:
-    """Return those of all meetings, because a chair also recalls the last meeting and announces the next."""
+    """Return the closed-session agenda items of all meetings.
+
+    A chair may also mention the previous or the next meeting's items.
+    """
     heard_openly = AgendaItem.objects.filter(
         title=OuterRef("title"), is_public=True, meeting__is_public=True, is_removed=False
     )
@@ -73,7 +82,7 @@ def _titles_in(texts: Iterable[str], closed: Iterable[AgendaItem], minutes: Minu
 
 
 def _letters(text: str) -> str:
-    """Return the text without differences of width, spaces and punctuation."""
+    """Return only the text's letters and digits, normalized for character width."""
     return "".join(filter(str.isalnum, name_key(text)))
 
 
@@ -91,7 +100,10 @@ def _public_texts(minutes: Minutes) -> Iterator[str]:
 
 
 def _shared_results(minutes: Minutes) -> list[str]:
-    """Name only the open item, because whoever approves the publication may not be allowed to read the closed one."""
+    """Describe the public items that share a vote, condition or opinion with a closed-session item of the meeting.
+
+    Only the public item is named, because the approver of the publication may not be allowed to read the closed one.
+    """
     rows = Outcome.objects.filter(item__meeting=minutes.meeting_id, item__is_removed=False, is_undone=False)
     outcomes = list(rows.select_related("item", "vote").order_by("pk"))
     closed = [outcome for outcome in outcomes if not outcome.item.is_public]

@@ -1,4 +1,4 @@
-"""Finds the closed items whose discussion may stand under an open item and be published."""
+"""Finds closed-session items whose discussion may have been placed under a public item, and so be published."""
 
 from councils.models import Minutes, Result
 
@@ -6,7 +6,10 @@ _CHECK = "その発言が他の議題や議題の間に入っていないか、�
 
 
 def misplaced_speech_warning(minutes: Minutes) -> str:
-    """Return the sentence that names them, or nothing. An item that was withdrawn before it began was not heard."""
+    """Return a warning naming the closed-session items whose discussion may be misplaced in the minutes, or "".
+
+    Items withdrawn before they began were not discussed, and are ignored.
+    """
     items = minutes.meeting.items.filter(is_public=False, is_removed=False)
     items = items.exclude(begun_at=None, outcome__result=Result.WITHDRAWN, outcome__is_undone=False)
     if minutes.imported_from_id and items:

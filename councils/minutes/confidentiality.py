@@ -1,4 +1,4 @@
-"""Who reads a closed session: its title, 課, papers, speech and result, why it was closed, and what quotes them."""
+"""Decides who may read a closed session's title, department, papers, speech, result, reason and quotations."""
 
 from collections.abc import Iterable
 
@@ -13,7 +13,10 @@ ACTION = "read_speech"
 
 
 def reads_all(actor: Actor) -> bool:
-    """Only such a reader sees what was said between the items of a closed meeting."""
+    """Return whether the actor may read all closed sessions.
+
+    Only such a reader sees what was said between the items of a non-public meeting.
+    """
     return not isinstance(actor, User) or rules.may_on_all(actor, ACTION)
 
 
@@ -22,7 +25,7 @@ def readable_items(actor: Actor) -> QuerySet[AgendaItem]:
 
 
 def hidden_among(items: Iterable[AgendaItem], user: User) -> set[int]:
-    """Return the keys of the items whose speech `user` may not read. Open items cost no query."""
+    """Return the ids of the agenda items whose discussion `user` may not read. Public items need no query."""
     if reads_all(user):
         return set()
     closed = {item.pk for item in items if item.is_closed}
@@ -30,7 +33,7 @@ def hidden_among(items: Iterable[AgendaItem], user: User) -> set[int]:
 
 
 def hidden_items(actor: Actor) -> QuerySet[AgendaItem]:
-    """Return the items that are closed to `actor`, those that were taken off an agenda too."""
+    """Return the closed-session agenda items that `actor` may not read, including removed items."""
     if reads_all(actor):
         return AgendaItem.objects.none()
     closed = AgendaItem.objects.exclude(is_public=True, meeting__is_public=True)
@@ -43,7 +46,10 @@ def with_closed_speech() -> QuerySet[Minutes]:
 
 
 def with_readable_passage(user: User) -> QuerySet[FollowUp]:
-    """A 課 that owes an answer reads what it is asked, but the quoted words only if it may read the speech."""
+    """Return the follow-ups (要対応事項) whose quotation from the minutes `user` may read.
+
+    A department that must answer can always read the request, but the quotation only if it may read the discussion.
+    """
     if reads_all(user):
         return FollowUp.objects.all()
     return FollowUp.objects.filter(FollowUp.shared_with(user.department_ids_today))

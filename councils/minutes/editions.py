@@ -1,4 +1,4 @@
-"""The published edition of a 会議要録, which stays online while its correction is drafted in the same rows."""
+"""The published edition of minutes (会議要録), which stays online while a correction is drafted in the same rows."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -18,13 +18,19 @@ _OPEN = MinutesCorrection.objects.filter(status=CorrectionStatus.OPEN)
 
 
 def online() -> QuerySet[Minutes]:
-    """The minutes that everybody may read. Show them only through `as_published` and `published_utterances`."""
+    """Return the minutes that are publicly visible, including those with a correction in progress.
+
+    Display them only through `as_published` and `published_utterances`.
+    """
     is_out = Q(status=MinutesStatus.PUBLISHED) | Exists(_OPEN.filter(minutes=OuterRef("pk")))
     return Minutes.objects.filter(is_out, meeting__is_public=True)
 
 
 def as_published(rows: Iterable[Minutes]) -> list[Minutes]:
-    """Copies of `online` rows with their published headings; never to be saved."""
+    """Return copies of the minutes with their header fields as published, ignoring any draft correction.
+
+    `rows` come from `online`. Never save the copies.
+    """
     shown = [copy(row) for row in rows]
     snapshots = _snapshots(shown)
     for row in shown:
@@ -33,7 +39,10 @@ def as_published(rows: Iterable[Minutes]) -> list[Minutes]:
 
 
 def published_utterances(rows: Iterable[Minutes]) -> dict[int, list[Utterance]]:
-    """In their order, by the key of their minutes. The items are today's, so that closing one hides it at once."""
+    """Return a dict from minutes id to the utterances as published, in order.
+
+    The agenda items are the current ones, so making an item non-public hides it immediately.
+    """
     rows = list(rows)
     snapshots = _snapshots(rows)
     found: dict[int, list[Utterance]] = defaultdict(list)
@@ -57,17 +66,17 @@ def _snapshots(rows: Iterable[Minutes]) -> dict[int, Any]:
 
 
 def published_corrections(minutes: Minutes) -> QuerySet[MinutesCorrection]:
-    """Oldest first."""
+    """Return the published corrections of the minutes, oldest first."""
     return minutes.corrections.filter(status=CorrectionStatus.PUBLISHED).defer("before")
 
 
 def pending_correction(minutes: Minutes) -> MinutesCorrection | None:
-    """The one that is being drafted, whether the minutes are online or taken down meanwhile."""
+    """Return the correction being drafted for the minutes, or None, whether or not the minutes are still online."""
     return minutes.corrections.filter(status__in=PENDING).first()
 
 
 def snapshot(minutes: Minutes) -> dict[str, Any]:
-    """All that a correction can change, as JSON."""
+    """Return a JSON-serializable dict of everything in the minutes that a correction can change."""
     return {
         "headings": {name: getattr(minutes, name) for name in HEADINGS},
         "said": list(minutes.utterances.filter(is_removed=False).values(*_SPOKEN)),
@@ -78,12 +87,12 @@ def snapshot(minutes: Minutes) -> dict[str, Any]:
 
 
 def day_of(correction: MinutesCorrection, name: str) -> date:
-    """`settled_on` or `published_on` before the correction."""
+    """Return the minutes' date field `name` (`settled_on` or `published_on`) as it was before the correction."""
     return date.fromisoformat(correction.before[name])
 
 
 def changes(correction: MinutesCorrection) -> list[Difference]:
-    """Where the draft differs from what was published; remarks are not printed and do not count."""
+    """Return the differences between the draft correction and the published minutes, ignoring unprinted remarks."""
     before, now = correction.before, snapshot(correction.minutes)
     labels = {field.name: str(field.verbose_name) for field in Minutes._meta.fields}
     found = [Difference(labels[name], before["headings"][name], now["headings"][name]) for name in HEADINGS]

@@ -1,4 +1,4 @@
-"""The minutes as a colleague reads them, who may not read all that was said in closed session."""
+"""Renders minutes for a staff member who may not read everything said in closed session."""
 
 from django.utils import timezone
 from django.utils.safestring import SafeString
@@ -14,7 +14,7 @@ _CLOSED_MEETING = {"speaker": "非公開", "paragraphs": ["この会議は、非
 
 
 def excerpt_for(minutes: Minutes, user: User) -> SafeString | None:
-    """Return the sheet without what is closed to `user`, or None if they read all of it."""
+    """Return the minutes' HTML without the parts that `user` may not read, or None if the user may read everything."""
     if confidentiality.reads_all(user):
         return None
     meeting = minutes.meeting

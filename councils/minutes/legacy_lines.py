@@ -8,7 +8,10 @@ _DRAFTING = ("begin_minutes", "refresh_minutes")
 
 
 def invented_lines(minutes: Minutes) -> QuerySet[Utterance]:
-    """Return those that nobody has edited, of a draft that is not a correction."""
+    """Return the unedited placeholder utterances that releases before 0.8.0 generated in draft minutes.
+
+    Minutes that are imported, finalized or under correction have none.
+    """
     if minutes.follows_record or minutes.imported_from_id or minutes.settled_on or minutes.published_on:
         return Utterance.objects.none()
     trail = Utterance.history.filter(id=OuterRef("pk"))
@@ -18,7 +21,7 @@ def invented_lines(minutes: Minutes) -> QuerySet[Utterance]:
 
 
 def is_outdated(line: Utterance) -> bool:
-    """Say whether the result of the line's item was changed after the line was drafted."""
+    """Return whether the result of the utterance's agenda item changed after the utterance was created."""
     drafted = Utterance.history.filter(id=line.pk).earliest("history_id")
     changes = Outcome.history.filter(item=line.item_id, history_type="~", history_date__gte=drafted.history_date)
     return bool(changes.exists())

@@ -1,4 +1,7 @@
-"""Finds likely names of residents, staff and schools in minutes and in a 答申書. Members have a check of their own."""
+"""Finds likely names of residents, staff and schools in minutes and opinions (答申書).
+
+Members' names are checked in `member_names.py`.
+"""
 
 from collections.abc import Collection, Iterable
 
@@ -9,12 +12,15 @@ from nerima_core.files.likely_names import find_names
 
 
 def other_names_in(minutes: Minutes, member_names: Collection[str]) -> list[str]:
-    """Return the likely names in what residents will read of the speech. Speakers' labels are not searched."""
+    """Return likely personal and school names, other than `member_names`, in the minutes' public speech.
+
+    Speaker labels are not searched.
+    """
     return other_names(open_speech(minutes), [minutes.meeting_id], member_names)
 
 
 def other_names(texts: Iterable[str], meetings: Iterable[int], member_names: Collection[str]) -> list[str]:
-    """Return the likely names but for `member_names`, and for those that an open item's title publishes anyway."""
+    """Return likely personal and school names in `texts`, except `member_names` and names in public item titles."""
     members = [name_key(name) for name in member_names]
     names = [
         name

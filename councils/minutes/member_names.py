@@ -1,4 +1,4 @@
-"""Finds members' names in minutes and in a 答申書, which would tell readers who the unnamed 「委員」 was."""
+"""Finds members' names in minutes and opinions (答申書), which would identify the anonymous "member" (委員)."""
 
 from collections.abc import Iterable
 
@@ -16,7 +16,10 @@ def member_names_in(minutes: Minutes) -> list[str]:
 
 
 def open_speech(minutes: Minutes) -> list[str]:
-    """Return the texts to check. Imported minutes and those of earlier releases stay as they are."""
+    """Return the texts of the minutes' utterances outside closed-session items, to be checked for names.
+
+    Returns `[]` for minutes that were imported or created by an earlier release.
+    """
     if not minutes.follows_record:
         return []
     rows = minutes.utterances.filter(is_removed=False).exclude(kind=LineKind.HEADING).exclude(item__is_public=False)
@@ -24,7 +27,7 @@ def open_speech(minutes: Minutes) -> list[str]:
 
 
 def names_in(texts: Iterable[str], meetings: Iterable[int]) -> list[str]:
-    """Return each member of `meetings` whom the texts name, as 「山田委員」."""
+    """Return the mentions in `texts` of any member of `meetings`, such as 「山田委員」."""
     text = name_key("。".join(texts))
     found = []
     for member in Member.objects.filter(appointments__attendances__meeting__in=meetings):

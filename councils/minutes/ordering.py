@@ -1,4 +1,4 @@
-"""The order of minutes: what was said stands under its item, between the lines of the meeting's record."""
+"""Orders the minutes: speech goes under its agenda item, between the lines generated from the meeting's record."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -17,7 +17,10 @@ CLOSING = "closing"
 
 @dataclass
 class Section:
-    """A stretch of the minutes. `key` names the place for more speech: OPENING, CLOSING, an item's key, or none."""
+    """A section of the minutes: the opening, an agenda item, speech between items, or the closing.
+
+    `key` identifies where speech can be added: OPENING, CLOSING, an item's id, or "" if it cannot be added here.
+    """
 
     key: str
     title: str
@@ -27,12 +30,15 @@ class Section:
 
 
 def agenda_lines(meeting: Meeting) -> list[Line]:
-    """Return the items of the agenda in their order."""
+    """Return the meeting's agenda items in order, as Line objects."""
     return [line for part in agenda.read(meeting) for line in part.lines]
 
 
 def arranged(minutes: Minutes, lines: Sequence[Line] | None = None) -> list[Utterance]:
-    """Return the rows as they print. Until they are settled, the record's lines are the present ones, unsaved."""
+    """Return the minutes' utterances in print order.
+
+    Until the minutes are finalized, the lines generated from the meeting's record are rebuilt as unsaved objects.
+    """
     stored = list(minutes.utterances.select_related("item"))
     rows = [row for row in stored if not row.is_removed]
     if minutes.settled_on or not minutes.follows_record:
@@ -58,12 +64,15 @@ def arranged(minutes: Minutes, lines: Sequence[Line] | None = None) -> list[Utte
 
 
 def words_of(row: Utterance) -> tuple[int | None, str, str, str]:
-    """Return all that is printed of a row."""
+    """Return the utterance's printed content: (item id, kind, speaker, text)."""
     return row.item_id, row.kind, row.speaker, row.text
 
 
 def _between_items(rows: Sequence[Utterance]) -> dict[str, list[Utterance]]:
-    """Group the speech without an item by the item that it follows; that behind the last one is the close."""
+    """Group the utterances that have no agenda item by the id of the item that they follow.
+
+    Those before the first item go under OPENING, and those after the last under CLOSING.
+    """
     starts = [row for row in rows if row.kind == LineKind.HEADING] or [row for row in rows if row.item_id]
     keys = {row.pk: CLOSING if row is starts[-1] else str(row.item_id) for row in starts}
     found: dict[str, list[Utterance]] = defaultdict(list)
@@ -76,7 +85,10 @@ def _between_items(rows: Sequence[Utterance]) -> dict[str, list[Utterance]]:
 
 
 def sections_of(rows: Sequence[Utterance], lines: Sequence[Line]) -> list[Section]:
-    """Divide arranged rows wherever the item changes. The opening, every item and the close have a section."""
+    """Split ordered utterances into sections wherever the agenda item changes.
+
+    The opening, every agenda item and the closing always get a section.
+    """
     titles = {line.item.pk: heading_of(line) for line in lines}
     found = [Section(OPENING, "開会")]
     for row in rows:

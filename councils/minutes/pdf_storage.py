@@ -1,4 +1,4 @@
-"""Keeps the PDF of settled minutes. Long ones are printed by a job, so that nobody waits for them."""
+"""Stores the PDF of finalized minutes. Long minutes are rendered by a background job, so that nobody waits."""
 
 from councils.minutes.sheets import CODE
 from councils.models import Minutes
@@ -10,7 +10,7 @@ from nerima_core.notices.progress import Progress
 from nerima_core.organization.models import User
 
 KIND, NAME = "minutes-pdf", "会議要録のPDFの作成"
-PRINTED_AT_ONCE = 50_000  # characters, which take about two seconds
+PRINTED_AT_ONCE = 50_000  # Characters; this many take about two seconds to render.
 
 
 def register_printing() -> None:

@@ -1,4 +1,4 @@
-"""What whoever approves or publishes settled minutes has to check."""
+"""Warnings for the user who approves or publishes finalized minutes."""
 
 from councils.minutes.closed_item_leaks import leak_warnings
 from councils.minutes.closed_item_warnings import misplaced_speech_warning

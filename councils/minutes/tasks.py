@@ -1,4 +1,4 @@
-"""The tasks of writing, reviewing, publishing and correcting minutes."""
+"""To-dos for writing, reviewing, publishing and correcting minutes."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -25,7 +25,7 @@ from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Priority, Task, TaskSource, register
 from nerima_core.web.tasks.start_dates import first_of
 
-# What comes next for the minutes in each state, as verb, button and detail; "": they were not begun.
+# The next step for each status of the minutes, as (verb, button, detail). The key "" means not started.
 _NEXT = {
     "": ("会議要録を作成する", "作成", ""),
     MinutesStatus.DRAFT: ("会議要録を作成する", "作成", "発言を入力し、確認を依頼してください"),
@@ -36,7 +36,10 @@ _NEXT = {
 
 @register
 class MinutesToWrite(Secretariats):
-    """Meetings that are over and whose minutes are not out; those of a closed session are done once settled."""
+    """To-dos for finished meetings whose minutes still need writing or publishing.
+
+    The minutes of a non-public meeting are done once they are finalized.
+    """
 
     code = "minutes"
     title = "会議要録"
@@ -51,7 +54,7 @@ class MinutesToWrite(Secretariats):
 
     def rows(self) -> QuerySet:
         unsettled = Q(minutes=None) | Q(minutes__status=MinutesStatus.DRAFT)
-        # From the 決裁依頼 on, the publication is the task of its dispatch.
+        # After the approval request (決裁依頼), the Dispatch provides the to-do for the publication.
         asked = Dispatch.objects.filter(kind=PAPER_KIND, status=DispatchStatus.DRAFT).exclude(approval="", digest="")
         unpublished = Q(minutes__status=MinutesStatus.SETTLED, is_public=True) & ~Q(minutes__in=asked.values("row"))
         settled = Outcome.objects.filter(is_undone=False).exclude(result__in=NO_DECISION).values("item__meeting")
@@ -68,7 +71,10 @@ class MinutesToWrite(Secretariats):
 
 @register
 class MinutesToReview(MinutesToWrite):
-    """The task of the rest of the secretariat, else of the office. Whoever asked waits, unless there is nobody else."""
+    """To-dos for reviewing minutes, for the other secretariat staff or, failing that, the privacy office.
+
+    The user who requested the review sees the to-do as pending, unless there is no other reviewer.
+    """
 
     code = "minutes_to_review"
     priority = Priority.REVIEW
@@ -77,7 +83,7 @@ class MinutesToReview(MinutesToWrite):
         return Meeting.objects.filter(minutes__status=MinutesStatus.CHECKING)
 
     def staff(self, roles: Sequence[Role] = (Role.SECRETARIAT,)) -> QuerySet:
-        """Not whoever asked for the review."""
+        """Return the role assignments of the possible reviewers, excluding the user who requested the review."""
         sent = Minutes.history.filter(meeting=OuterRef(OuterRef("pk")), action="send_minutes").order_by("-history_id")
         sender = Coalesce(Subquery(sent.values("history_user_id")[:1]), 0, output_field=IntegerField())
         return keepers(self.day, roles).exclude(user=sender)
@@ -95,7 +101,7 @@ class MinutesToReview(MinutesToWrite):
 
 @register
 class MinutesToCorrect(TaskSource):
-    """Published minutes whose meeting or attendance was edited afterwards, and now gives other headings."""
+    """To-dos for published minutes whose header is outdated, because the meeting or attendance was edited later."""
 
     code = "minutes_to_correct"
     title = "会議の記録と異なる会議要録"

@@ -1,4 +1,4 @@
-"""A pasted transcript (反訳) as utterances. Every uncertain reading is noted at its utterance, or refused."""
+"""Parses a pasted transcript (反訳) into utterances. Uncertain text gets a remark on its utterance, or is rejected."""
 
 import math
 import re
@@ -26,9 +26,10 @@ _NAMED_LINES = 5
 
 @dataclass
 class Speech:
-    """An utterance that is not stored yet. `remark`: what is uncertain about it.
+    """An unsaved utterance parsed from a transcript.
 
-    One without an item stands at the close, unless it `opens` the meeting.
+    `remark` says what is uncertain about it. An utterance without an item goes at the end of the minutes, unless
+    `opens` puts it at the start.
     """
 
     speaker: str
@@ -40,7 +41,10 @@ class Speech:
 
 @dataclass
 class Transcript:
-    """`notes`: what was changed or left out, a sentence each. `missing`: the dividing lines that the text lacks."""
+    """The result of parsing a transcript.
+
+    `notes` has a sentence for each thing changed or omitted. `missing` lists the expected headings that the text lacks.
+    """
 
     speeches: list[Speech] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
@@ -48,7 +52,10 @@ class Transcript:
 
 
 def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Transcript:
-    """`lines`: the agenda, whose titles alone divide the text. Raises DomainError, UnreadableFileError."""
+    """Parse a pasted transcript into utterances, and assign them to agenda items.
+
+    `lines` is the agenda; only its titles divide the text. Raises DomainError, UnreadableFileError.
+    """
     source = source_of(split_lines(text), [])
     doubts = source.doubts
     speakers = speakers_of(meeting)
@@ -91,7 +98,7 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
 
 
 def _closing_line(lines: Sequence[TextLine]) -> float:
-    """Return the number of the last heading if that is 閉会, after which nothing belongs to an item."""
+    """Return the line number of the last heading if it is the closing (閉会), or else infinity."""
     headings = [line for line in lines if line.role in (LineRole.ITEM, LineRole.HEADING)]
     if headings and headings[-1].role == LineRole.HEADING and "閉会" in headings[-1].text:
         return headings[-1].number
@@ -107,7 +114,11 @@ def _as_read(place: int, line: Line) -> ParsedAgendaItem:
 
 
 def _remark(said: ParsedUtterance, doubts: Sequence[ImportIssue]) -> str:
-    """A member's name is replaced here, and who was absent is told from the attendance of the moment."""
+    """Return a remark that lists the parser's questions about the utterance.
+
+    Questions about members' names and unlisted speakers are dropped: names are replaced on reading, and absentees are
+    determined from the current attendance.
+    """
     questions = [
         (doubt.words, doubt.question.removesuffix(MEMBER_NAMED).removeprefix(UNLISTED).removeprefix(UNLISTED_TITLE))
         for doubt in doubts

@@ -1,4 +1,4 @@
-"""Member categories (委員の区分): three usual ones, and what a municipality adds or renames."""
+"""Member categories (委員の区分): three defaults, and those that a municipality adds or renames."""
 
 from django.db import models
 from django.db.models.functions import Coalesce
@@ -16,7 +16,9 @@ class Category(models.TextChoices):
 
 
 class MemberCategory(TrackedModel):
-    """A category of the municipality's own (臨時委員), or its edit of a usual one, which has the same code."""
+    """A member category added by the municipality (such as 臨時委員), or its override of a default with
+    the same code.
+    """
 
     code = models.CharField("コード", max_length=12, unique=True)
     name = models.CharField("名称", max_length=40)
@@ -32,26 +34,26 @@ class MemberCategory(TrackedModel):
 
 
 def categories() -> dict[str, MemberCategory]:
-    """Every category by its code; a usual one that was never edited is an unsaved row."""
+    """Return a dict from code to member category. A default that was never edited is an unsaved instance."""
     usual = {code: MemberCategory(code=code, name=str(name)) for code, name in Category.choices}
     return usual | {row.code: row for row in MemberCategory.objects.all()}
 
 
 def category_names() -> dict[str, str]:
-    """Code → name, also of those that are no longer offered."""
+    """Return a dict from code to name for all member categories, including retired ones."""
     return {code: row.name for code, row in categories().items()}
 
 
 def category_name(field: str) -> Coalesce:
-    """The name of the category whose code is in `field`, as an annotation."""
+    """Return a query expression for the name of the member category whose code is in `field`."""
     own = MemberCategory.objects.filter(code=models.OuterRef(field)).values("name")
     usual = [models.When(**{field: code}, then=models.Value(str(name))) for code, name in Category.choices]
     return Coalesce(models.Subquery(own), models.Case(*usual), output_field=models.CharField())
 
 
 class CategoryField(models.CharField):  # type: ignore[type-arg]
-    """The code of a category."""
+    """A model field that stores a member category's code."""
 
     def in_words(self, value: str) -> str:
-        """The name, which the audit trail shows in place of the code."""
+        """Return the category's name, which the audit trail shows instead of the code."""
         return category_names().get(value, value)

@@ -1,4 +1,4 @@
-"""The letter that consults a body (諮問書), its written opinion (答申書), and the opinion's publication."""
+"""Models for the consultation letter (諮問書), the council's opinion (答申書) and the opinion's publication."""
 
 from collections.abc import Iterable
 from typing import ClassVar, Self
@@ -26,29 +26,32 @@ class LetterKind(models.TextChoices):
 
 class CouncilLetterQuerySet(PaperQuerySet):
     def in_force(self) -> Self:
-        """Return those that are issued, and neither replaced nor cancelled."""
+        """Filter to the letters that are issued, and neither replaced nor cancelled."""
         return self.filter(pk__in=self._dispatches().filter(status__in=IN_FORCE).values("row"))
 
     def current(self) -> Self:
-        """Return the drafts and those in force."""
+        """Filter to the draft letters and the letters in force."""
         return self.in_force() | self.filter(status=PaperStatus.DRAFT)
 
 
 class CouncilLetter(Dispatched, CountedSaves, FrozenOnceIssued, HasPage):
-    """A letter belongs to a 諮問, which may go through several meetings. It stores every word that it prints."""
+    """A consultation letter (諮問書) or opinion (答申書), storing all the text that it prints.
+
+    It belongs to a consultation (諮問), which may span several meetings.
+    """
 
     PAPER_KIND = "council-letter"
 
     kind = models.CharField("種類", max_length=12, choices=LetterKind)
     consultation = models.ForeignKey(Consultation, models.PROTECT, related_name="letters", verbose_name="諮問")
     item = models.ForeignKey(AgendaItem, models.PROTECT, related_name="letters", verbose_name="議題")
-    # Null stands for the municipality's head.
+    # Null means the head of the municipality.
     organ = models.ForeignKey(
         Department, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="諮問する実施機関"
     )
     status = models.CharField("状態", max_length=8, choices=PaperStatus, default=PaperStatus.DRAFT)
     consultation_number = models.PositiveIntegerField("諮問番号")
-    # It tells whether the meeting's result is still the one that the opinion states (councils.letters.queries).
+    # Used to detect whether the meeting's result still matches the opinion (councils.letters.queries).
     resolution = models.TextField("審議の結果", blank=True)
 
     document_number = models.CharField("文書番号", max_length=60, blank=True)
@@ -105,7 +108,7 @@ class CouncilLetter(Dispatched, CountedSaves, FrozenOnceIssued, HasPage):
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
-        """A letter is closed with its item."""
+        """Return a filter for the letters that any department may read: those of public items in public meetings."""
         return Q(item__is_public=True, item__meeting__is_public=True)
 
     @property
@@ -122,7 +125,10 @@ class CouncilLetter(Dispatched, CountedSaves, FrozenOnceIssued, HasPage):
 
 
 class OpinionPublication(TrackedModel):
-    """The decision to publish or withhold an opinion has its own row, because an issued letter never changes."""
+    """The decision to publish or withhold an opinion (答申書).
+
+    It is a separate row because an issued letter never changes.
+    """
 
     letter = models.OneToOneField(CouncilLetter, models.PROTECT, related_name="publication", verbose_name="答申書")
     key = models.UUIDField("公表ページの識別子", default=uuid4, unique=True, editable=False)

@@ -1,4 +1,4 @@
-"""会議要録の訂正: what became of minutes after they were published."""
+"""The model for corrections of published minutes (会議要録の訂正)."""
 
 from django.db import models
 from django.db.models import Q
@@ -9,7 +9,7 @@ from nerima_core.history.models import TrackedModel
 
 
 class CorrectionStatus(models.TextChoices):
-    """訂正の状態."""
+    """The status of a correction of published minutes."""
 
     OPEN = "open", "訂正中"
     OFFLINE = "offline", "公開停止中"
@@ -21,7 +21,10 @@ PENDING = [CorrectionStatus.OPEN, CorrectionStatus.OFFLINE]
 
 
 class MinutesCorrection(TrackedModel):
-    """One correction. The minutes themselves become its draft; while it is open, the public reads `before`."""
+    """A correction of published minutes.
+
+    The Minutes row itself serves as the draft. While the correction is open, the public sees the snapshot in `before`.
+    """
 
     minutes = models.ForeignKey(Minutes, models.PROTECT, related_name="corrections", verbose_name="会議要録")
     status = models.CharField("状態", max_length=12, choices=CorrectionStatus, default=CorrectionStatus.OPEN)
@@ -52,5 +55,5 @@ class MinutesCorrection(TrackedModel):
         return f"{self.minutes}の訂正"
 
     def get_absolute_url(self) -> str:
-        """The page of its minutes."""
+        """Return the URL of the minutes that this correction belongs to."""
         return self.minutes.get_absolute_url()

@@ -8,10 +8,13 @@ from nerima_core.organization.models import Department
 
 
 class Presenter(TrackedModel):
-    """One presenter of an item. Only `department` gives access and notices; `name` is only printed."""
+    """A department or outside body that presents an agenda item.
+
+    Only `department` grants access and notifications; `name` is just printed.
+    """
 
     item = models.ForeignKey(AgendaItem, models.PROTECT, related_name="presenters", verbose_name="議題")
-    # Null for an outside body. After a reorganization the link stays, and the successors act in its place.
+    # Null for an outside body. After a reorganization the link is kept, and the successor departments act in its place.
     department = models.ForeignKey(
         Department, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="課"
     )

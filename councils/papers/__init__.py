@@ -1,4 +1,4 @@
-"""会議資料: a meeting's papers, whether they are ready, and the packet that the members get.
+"""Meeting papers (会議資料): their readiness checks, and the packet that the members receive.
 
-Start at `services.py`; `packet.py` binds the packet.
+Start at `services.py`; `packet.py` assembles the packet.
 """

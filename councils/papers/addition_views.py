@@ -1,4 +1,4 @@
-"""Shows the page on which a 課 adds to the paper that is made from its proposal."""
+"""The page on which a department writes an addition (補足) to the meeting paper generated from its proposal."""
 
 from django.forms import BaseForm
 from django.utils.functional import cached_property

@@ -1,4 +1,4 @@
-"""Puts an incident's issued report among a meeting's papers, and counts a packet's sending as that of its letters."""
+"""Adds issued incident reports to a meeting's papers, and marks the documents in a packet as sent with it."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -21,7 +21,7 @@ from nerima_core.organization import rules
 
 
 def join_incident_report(item: AgendaItem, *, actor: Actor) -> None:
-    """Give an incident's item that has no paper the report that was issued last."""
+    """Add the incident's latest issued council report as the agenda item's paper, if the item has no paper yet."""
     if item.incident_id is None or item.papers.filter(is_removed=False).exists():
         return
     reports = Statement.objects.issued().filter(incident=item.incident_id, kind=StatementKind.COUNCIL_REPORT)
@@ -32,7 +32,10 @@ def join_incident_report(item: AgendaItem, *, actor: Actor) -> None:
 
 
 def follow_issued_reports(rows: Sequence[Statement], **kwargs: object) -> None:
-    """Receive `rows_written`: a report becomes the paper of each coming item of its incident as it is issued."""
+    """Add each newly issued incident report as the paper of the incident's upcoming agenda items that have none.
+
+    Receives the `rows_written` signal.
+    """
     for report in rows:
         if report.kind == StatementKind.COUNCIL_REPORT and report.file_id is not None:
             items = AgendaItem.objects.filter(incident=report.incident_id, is_removed=False)
@@ -41,9 +44,10 @@ def follow_issued_reports(rows: Sequence[Statement], **kwargs: object) -> None:
 
 
 def send_enclosures(packet: Distribution, *, on: date, actor: Actor) -> None:
-    """Record the packet's day for each 諮問書 and incident report in it that has no sending yet.
+    """Mark each unsent consultation letter (諮問書) and incident report in the packet as sent on the packet's date.
 
-    An outdated packet may lack a paper, and a paper may refuse the day; that sending then stays its owner's task.
+    An outdated packet is skipped, since it may lack a document, and so is a document that rejects the date. Recording
+    its sending then remains its owner's to-do.
     """
     if packet.distributed_on is None or packet.paper_id is not None or is_outdated(packet):
         return
@@ -54,7 +58,10 @@ def send_enclosures(packet: Distribution, *, on: date, actor: Actor) -> None:
 
 
 def correct_enclosures(packet: Distribution, former_day: date, *, on: date, actor: Actor) -> None:
-    """Move or revoke the sendings that the packet gave its letters, unless another packet left on that day too."""
+    """Update or undo the sending dates of a packet's enclosed documents after the packet's own date changes.
+
+    Does nothing if another packet was also sent on `former_day`.
+    """
     others = packet.meeting.distributions.filter(paper=None, distributed_on=former_day)
     if packet.paper_id is not None or others.exists():
         return
@@ -70,7 +77,10 @@ def correct_enclosures(packet: Distribution, former_day: date, *, on: date, acto
 
 
 def _writer(dispatch: Dispatch, actor: Actor) -> Actor:
-    """The system writes an incident's report, because the secretariat may not open an incident."""
+    """Return who records the dispatch's sending: `actor` for a council letter if permitted, otherwise the system.
+
+    The secretariat may not access incidents, so the system records an incident report's sending.
+    """
     is_own = dispatch.kind == CouncilLetter.PAPER_KIND and rules.may_on(actor, "record_sending", dispatch)
     return actor if is_own else SYSTEM
 

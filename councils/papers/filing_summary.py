@@ -1,4 +1,4 @@
-"""Words the first page of a proposal's paper from its stored values. Its sheets follow in the packet."""
+"""Generates the summary page of a proposal's meeting paper. The proposal's record sheets follow it in the packet."""
 
 from collections.abc import Iterator, Sequence
 
@@ -22,7 +22,10 @@ COMPANY_LISTS = ("subcontracts", "onward_partners")
 
 
 def has_summary(paper: MeetingPaper) -> bool:
-    """A paper that the 課 wrote needs one only for what it cannot say."""
+    """Return whether the meeting paper gets a generated summary page.
+
+    A paper written by the department needs one only for an addition (補足), a point (論点) or a change to a record.
+    """
     if not paper.is_from_filing:
         return False
     if paper.is_generated or paper.addition or paper.item.point:
@@ -31,7 +34,7 @@ def has_summary(paper: MeetingPaper) -> bool:
 
 
 def summary_text(paper: MeetingPaper) -> str:
-    """Return it in the conventions of `printing.prose`."""
+    """Return the text of the meeting paper's summary page, in the markup of `printing.prose`."""
     sections = []
     if paper.item.point:
         sections.append(("諮問する論点", paper.item.point))
@@ -73,7 +76,10 @@ def _facts(record: RecordVersion, paper: MeetingPaper) -> str:
 
 
 def _changed_items(before: RecordVersion, record: RecordVersion) -> Iterator[tuple[str, list[str], list[str]]]:
-    """What a change takes out leaves no mark on its sheet. Named alone, it would read as the whole change."""
+    """Yield (field label, added items, removed items) for each list or text field of a changed record.
+
+    Removals are not marked on the sheet. Additions are listed too, since removals alone would read as the whole change.
+    """
     kind = kind_of(record)
     for name in kind.editable:
         if name in COMPANY_LISTS:
@@ -87,21 +93,28 @@ def _changed_items(before: RecordVersion, record: RecordVersion) -> Iterator[tup
 
 
 def _with_moves(items: list[str], opposite: list[str]) -> list[str]:
-    """An item that was both added and removed stands in another place now."""
+    """Return `items`, labelling as moved those that are also in `opposite` (both added and removed)."""
     if IGNORES_MOVES.get():
         return items
     return [f"{item}（記載箇所の移動）" if item in opposite else item for item in items]
 
 
 def _new_companies(record: RecordVersion, other: RecordVersion, name: str) -> list[str]:
-    """Return each once, although a company may have a row for each part of the work."""
+    """Return the distinct company names in the list field `name` of `record` that `other` does not have.
+
+    A company may have one row for each part of the work.
+    """
     known = {row["name"] for row in getattr(other, name)}
     companies = dict.fromkeys(row["name"] for row in getattr(record, name))
     return [company for company in companies if company not in known]
 
 
 def _changed_categories(before: RecordVersion, record: RecordVersion) -> dict[str, str]:
-    """No sheet prints them. A first answer of 含まない changes nothing that the council has heard."""
+    """Return a dict from label to description for each sensitive-data category whose answer has changed.
+
+    No sheet prints these answers. A first answer of "not included" (含まない) is no change from what the council has
+    heard.
+    """
     lines = {}
     for name in CATEGORIES:
         text = text_of(record, name)
@@ -112,7 +125,7 @@ def _changed_categories(before: RecordVersion, record: RecordVersion) -> dict[st
 
 
 def _time(record: RecordVersion) -> str:
-    """Return it as the sheet states it, which may be a month."""
+    """Return the record's end, start or change date as its sheet prints it, which may be only a month."""
     if record.ends_on is not None:
         return f"{format_date(record.ends_on)}まで"
     names = ["changed_on" if record.is_change else "linked_on", "period_from", "continues_from"]

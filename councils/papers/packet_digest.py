@@ -1,4 +1,4 @@
-"""What a meeting's packet is made of, as a digest: a stored packet is out of date once that digest differs."""
+"""Hashes the contents of a meeting's packet, to detect when a stored packet is out of date."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -18,35 +18,43 @@ from registry.records.sheets.kinds import KINDS, LINKAGE
 from registry.records.states import Status
 
 OUTDATED = "作成後に次第、資料または記録票が変更されたため、資料一式が最新ではありません。"
-# The meeting writes its own result into these, which makes no packet wrong.
+# The meeting itself writes its result into these fields, which must not make the packet outdated.
 _RESULT = {
     "council_date", "consultation_number", "has_council",
     "change_council_date", "change_consultation_number", "has_change_council",
 }  # fmt: skip
-# The digests of stored packets lack these, and `first_start`.
+# Excluded, like `first_start`, because the digests of existing packets do not include them.
 _LINKAGE_TERM = ("linked_until", "continuing_clause")
 
 
 def contents_digest(meeting: Meeting) -> str:
-    """Of the texts and files that the packet would have now. Nothing is laid out, and no file is read."""
+    """Return a hash of the texts and files that the meeting's packet would contain now.
+
+    Nothing is rendered, and no file is read.
+    """
     return _digest(agenda.values(meeting), _behind_agenda(meeting))
 
 
 def is_outdated(packet: Distribution) -> bool:
-    """Never after the meeting, when the packet is what the members had, nor of one stored without a digest."""
+    """Return whether the meeting's agenda, papers or records have changed since the packet was generated.
+
+    Always False once the meeting is over, since the packet is what the members had, or if the packet has no digest.
+    """
     meeting = packet.meeting
     if meeting.status not in UNDER_WAY or not packet.source_digest:
         return False
     if not meeting.is_public and _was_made_for_observers(packet):
         return True
     agendas, rest = [agenda.values(meeting)], _behind_agenda(meeting)
-    if meeting.status == MeetingStatus.OPEN:  # opening gives a meeting without a time that of the clock
+    if meeting.status == MeetingStatus.OPEN:  # Opening a meeting that has no start time sets it to the current time.
         agendas.append({**agendas[0], "starts": ""})
     return all(_digest(one, rest) != packet.source_digest for one in agendas)
 
 
 def _was_made_for_observers(packet: Distribution) -> bool:
-    """Return whether the meeting was open when the packet was made, so that its pages lack the mark of a closed one."""
+    """Return whether the meeting was public when the packet was generated, so its pages lack the
+    closed-session mark.
+    """
     made_at = packet.history.order_by("history_id").values("history_date")[:1]
     then = Meeting.history.filter(id=packet.meeting_id, history_date__lte=made_at).order_by("-history_id")
     return bool(then.values_list("is_public", flat=True).first())
@@ -59,7 +67,7 @@ def _digest(*contents: object) -> str:
 def _behind_agenda(meeting: Meeting) -> list[object]:
     papers = papers_of(meeting)
     uploads = present_uploads(with_uploads(papers))
-    # Only files with findings add to the digest, so the packets of clean files stay up to date.
+    # Only flagged files affect the digest, so packets with only clean files stay up to date.
     clearances = sorted((file.stored.digest, file.inspection.handling) for file in flagged(uploads))
     return [*map(_paper, papers), _attached_by_departments(papers), *_records(meeting), *clearances]
 
@@ -84,7 +92,7 @@ def _attached_by_departments(papers: Sequence[MeetingPaper]) -> list[object]:
 
 
 def _records(meeting: Meeting) -> Iterator[dict[str, object]]:
-    """One query a kind."""
+    """Yield the printed values of each record on the meeting's agenda, using one query for each kind of record."""
     proposals = meeting.items.filter(is_removed=False).values("proposal")
     for kind in KINDS.values():
         rows = kind.model.objects.filter(proposal__in=proposals).exclude(status=Status.WITHDRAWN)

@@ -1,4 +1,4 @@
-"""The 記録票 of an agenda that no 資料 brings with it, and where the packet has them."""
+"""Finds the agenda's records (記録票) that no meeting paper includes, and their position in the packet."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -16,14 +16,21 @@ from registry.records.states import Route
 
 @dataclass
 class Remaining:
-    """The records that follow a meeting paper, by its key, and those of items without a paper, by the item's name."""
+    """The records (記録票) that a packet must add because no meeting paper includes them.
+
+    `after_paper` maps a paper's id to the records that follow it. `alone` lists those of items with no paper, by item
+    name.
+    """
 
     after_paper: dict[int, list[RecordVersion]] = field(default_factory=dict)
     alone: list[tuple[str, Line, list[RecordVersion]]] = field(default_factory=list)
 
 
 def remaining_records(meeting: Meeting, papers: Sequence[MeetingPaper], today: date) -> Remaining:
-    """Each record once: a proposal that is both consulted on and reported stands on the agenda twice."""
+    """Return the agenda's records that none of `papers` includes, with their position in the packet.
+
+    Each record appears once, although a proposal that is both consulted on and reported is on the agenda twice.
+    """
     lines = [(part, line) for part in agenda.read(meeting) for line in part.lines if line.item.proposal is not None]
     routes = {(line.item.proposal_id, _route(line.item)) for _, line in lines}
     placed = {record for paper in papers for record in _brought_by(paper, today)}

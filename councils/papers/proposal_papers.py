@@ -1,4 +1,4 @@
-"""Gives a proposal on an agenda its paper, and lets its 課 add to that paper until the packet is settled."""
+"""Creates a proposal's meeting paper, and lets its department add to that paper until the packet is finalized."""
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -19,7 +19,10 @@ SETTLED = "資料一式が確定しているため、補足は変更できませ
 
 @transaction.atomic
 def add_filing_papers(item: AgendaItem, *, actor: Actor) -> list[MeetingPaper]:
-    """Number the proposal's own papers, or make one from it. Return those that were added; a second call adds none."""
+    """Add the proposal's own papers to the agenda item, or generate one if it has none, and return those added.
+
+    A second call adds nothing.
+    """
     meeting = locked_meeting(item.meeting, actor, "add_meeting_paper")
     proposal = item.proposal
     if proposal is None:
@@ -47,14 +50,17 @@ def is_packet_settled(meeting: Meeting) -> bool:
 
 
 def open_papers(proposal: Proposal) -> QuerySet[MeetingPaper]:
-    """Return its papers for the meetings that are still to hear it, the nearest first."""
+    """Return the proposal's meeting papers for the meetings that are still to hear it, earliest meeting first."""
     papers = MeetingPaper.objects.filter(item__proposal=proposal, is_from_filing=True, is_removed=False)
     papers = papers.filter(meeting__status__in=UNDER_WAY).exclude(item__outcome__is_undone=False)
     return papers.select_related("meeting__body").order_by("meeting__held_on", "pk")
 
 
 def obstacle_to_addition(paper: MeetingPaper | None, actor: Actor) -> str:
-    """The secretariat may still write, because it can make the packet again."""
+    """Return the reason why `actor` cannot edit the meeting paper's addition (補足), or "" if there is none.
+
+    The secretariat may edit even after the packet is finalized, because it can regenerate the packet.
+    """
     if paper is None:
         return NO_PAPER
     if not rules.may(actor, "distribute_papers") and is_packet_settled(paper.meeting):
@@ -64,7 +70,7 @@ def obstacle_to_addition(paper: MeetingPaper | None, actor: Actor) -> str:
 
 @transaction.atomic
 def add_to_paper(proposal: Proposal, *, addition: str, lock: int, actor: Actor) -> MeetingPaper:
-    """Save the 補足. Raises DomainError, StaleEdit."""
+    """Save the department's addition (補足) to the proposal's next meeting paper. Raises DomainError, StaleEdit."""
     action = "add_to_paper"
     rules.require(actor, action, proposal)
     paper = open_papers(proposal).first()

@@ -1,4 +1,4 @@
-"""The uploaded PDFs of a meeting's papers: those that it has now, and those that each distribution had."""
+"""Finds the uploaded PDFs in a meeting's papers, both currently and in each past distribution."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
@@ -21,7 +21,10 @@ _DISTRIBUTIONS = Distribution.objects.select_related("meeting__body", "meeting__
 
 
 def with_uploads(papers: Sequence[MeetingPaper]) -> list[MeetingPaper]:
-    """Leave out plain texts, which spares a query where the attachments are prefetched."""
+    """Return the meeting papers that may contain uploaded files, omitting text-only ones.
+
+    This saves a query if the attachments are prefetched.
+    """
     return [paper for paper in papers if paper.file_id or paper.paper_id or paper.attachments.all()]
 
 
@@ -40,7 +43,10 @@ def present_uploads(papers: Sequence[MeetingPaper]) -> QuerySet[StoredFile]:
 
 
 def flagged_by_paper(papers: Sequence[MeetingPaper], user: User) -> dict[int, list[FlaggedFile]]:
-    """Return the uploads with findings that the user may read, by their paper's key. Prefetch the attachments."""
+    """Return a dict from meeting paper id to its uploads that were flagged by inspection and that `user` may read.
+
+    Prefetch the papers' attachments.
+    """
     uploads = list(present_uploads(with_uploads(papers)))
     inspections = {(file.stored.digest, file.stored.purpose): file.inspection for file in flagged(uploads)}
     files = {
@@ -66,7 +72,7 @@ def distributed_uploads() -> Iterator[SentUpload]:
 
 
 def bound_uploads(stored: StoredFile) -> list[SentUpload] | None:
-    """Return the uploads in a distributed PDF, and None for any other file."""
+    """Return the uploads included in a distributed packet or paper PDF, or None if `stored` is any other file."""
     distributions = list(_DISTRIBUTIONS.filter(file=stored))
     if not distributions:
         return None
@@ -74,7 +80,10 @@ def bound_uploads(stored: StoredFile) -> list[SentUpload] | None:
 
 
 def _uploads_in(rows: Iterable[Distribution]) -> Iterator[SentUpload]:
-    """Read them from the audit trail, because a paper may have been replaced or removed since."""
+    """Yield the uploaded PDFs that each distribution contained when it was generated.
+
+    They are read from the audit trail, because a paper may have been replaced or removed since.
+    """
     for distribution in rows:
         at = distribution.file.stored_at
         label = distribution.paper.label if distribution.paper else "資料一式"

@@ -1,4 +1,4 @@
-"""Who may print a meeting's papers, which show each proposal as it stands now."""
+"""Checks who may print a meeting's papers, which show each proposal in its current state."""
 
 from django.db.models import QuerySet
 
@@ -14,16 +14,19 @@ CLOSED = "非公開の議題を含むため、閲覧できません。必要な�
 
 
 def require_readable(meeting: Meeting, paper: MeetingPaper | None, user: User) -> None:
-    """Raise DomainError if the item of `paper` is closed to `user`; without a paper, if any of the agenda is."""
+    """Raise DomainError if `user` may not read the closed-session item of `paper`.
+
+    If `paper` is None, checks every item on the agenda.
+    """
     hidden = confidentiality.hidden_items(user).filter(meeting=meeting)
     if (hidden.filter(pk=paper.item_id) if paper else hidden.filter(is_removed=False)).exists():
         raise DomainError(CLOSED)
 
 
 def require_visible(proposals: QuerySet[Proposal], user: User) -> None:
-    """Raise DomainError for a proposal that `user` may not open, and that is no longer before the council.
+    """Raise DomainError if any proposal is no longer before the council and `user` may not view it.
 
-    Those who distribute the papers have them anyway.
+    Users who distribute the papers are exempt, since they have them anyway.
     """
     if not rules.may(user, "distribute_papers"):
         taken_back = proposals.exclude(status__in=BEFORE_THE_COUNCIL)

@@ -1,4 +1,7 @@
-"""持越し: typed items that were put off, or whose meeting was cancelled. A proposal or a matter is offered again."""
+"""Carries over (持越し) manually entered agenda items that were deferred, or whose meeting was cancelled.
+
+A proposal or a matter is not carried over; it is suggested again instead.
+"""
 
 from collections.abc import Collection
 from datetime import date
@@ -27,14 +30,21 @@ _CANCELLED = Q(meeting__status=MeetingStatus.CANCELLED)
 
 
 def unfinished() -> QuerySet[AgendaItem]:
-    """Also those that were taken up or removed on purpose. If a copy's meeting is cancelled, its original waits."""
-    # A point comes back with its proposal while that waits, and alone once it has been reported.
+    """Return the manually entered agenda items that were deferred or removed.
+
+    This includes items that were taken up again or removed on purpose. If a copy's meeting is cancelled, its original
+    is the one that is pending.
+    """
+    # A point returns with its proposal while that is pending, and on its own once the proposal has been reported.
     is_alone = Q(proposal=None) | (~Q(point="") & Q(proposal__status__in=SETTLED))
     return AgendaItem.objects.filter(_PUT_OFF | Q(is_removed=True, carried_from=None), is_alone, matter_kind="")
 
 
 def waiting_items(day: date, last: QuerySet | None = None) -> QuerySet[AgendaItem]:
-    """The recent ones that were neither taken up nor typed again. Those of the meeting `last` never expire."""
+    """Return the recent deferred or dropped agenda items that were neither carried over nor entered again.
+
+    Items of the meeting `last` never expire.
+    """
     later = AgendaItem.objects.filter(pk__gt=OuterRef("pk"), meeting__body=OuterRef("meeting__body")).order_by()
     is_copy = Q(carried_from=OuterRef("pk"))
     is_same = Q(title=OuterRef("title")) | Q(consultation=OuterRef("consultation")) | Q(incident=OuterRef("incident"))
@@ -45,7 +55,10 @@ def waiting_items(day: date, last: QuerySet | None = None) -> QuerySet[AgendaIte
 
 
 def carried_over(meeting: Meeting) -> QuerySet[AgendaItem]:
-    """Those that `meeting` can take; one query. It may be held before the day of a meeting that it replaces."""
+    """Return the pending agenda items that can be carried over to `meeting`, in one query.
+
+    An item of a cancelled meeting qualifies even if `meeting` is held before that meeting's date.
+    """
     earlier = Q(held_on__lt=meeting.held_on) | Q(held_on=meeting.held_on, pk__lt=meeting.pk)
     held = Meeting.objects.held().filter(earlier, body=meeting.body_id).values("pk")
     items = waiting_items(meeting.held_on, held[:1])
@@ -54,7 +67,10 @@ def carried_over(meeting: Meeting) -> QuerySet[AgendaItem]:
 
 @transaction.atomic
 def add_carried_items(meeting: Meeting, *, actor: Actor, only: Collection[int] | None = None) -> list[AgendaItem]:
-    """Put them, or `only` those with these keys, on the agenda with their papers; a 諮問 keeps its number."""
+    """Copy the pending carry-over items, or those with the pks in `only`, onto the meeting's agenda with their papers.
+
+    A consultation (諮問) keeps its number.
+    """
     action = "add_carried_items"
     meeting = locked_meeting(meeting, actor, action)
     added = []
@@ -62,7 +78,8 @@ def add_carried_items(meeting: Meeting, *, actor: Actor, only: Collection[int] |
     if only is not None:
         sources = sources.filter(pk__in=only)
     for source in sources:
-        old = source.carried_to.filter(_CANCELLED).order_by("pk").last() or source  # as it was last prepared
+        # copy the version that was last prepared
+        old = source.carried_to.filter(_CANCELLED).order_by("pk").last() or source
         block = last_block(meeting, old.block.kind, actor)
         copied = {name: getattr(old, name) for name in _COPIED}
         item = add_item(block, actor=actor, presenters=presenters_of(old), **copied)
@@ -75,7 +92,7 @@ def add_carried_items(meeting: Meeting, *, actor: Actor, only: Collection[int] |
 
 
 def _copy_papers(old: AgendaItem, item: AgendaItem, actor: Actor) -> None:
-    """As drafts, because they were written for another day."""
+    """Copy the papers and attachments of `old` to `item`, as drafts because they were written for another date."""
     for paper in old.papers.filter(paper=None, is_from_filing=False).exclude(pk__in=letter_papers(old)):
         if paper.is_removed and paper.history.latest("history_id").action != "remove_agenda_item":
             continue

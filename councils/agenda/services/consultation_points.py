@@ -1,4 +1,4 @@
-"""Turns the report of a proposal into a 諮問 on one of its points, and back, and records the ground of a 諮問."""
+"""Services that turn a proposal's report into a consultation (諮問) on one point, undo that, and record its ground."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -25,7 +25,10 @@ from registry.records.proposals.services.telling import tell_department
 
 @transaction.atomic
 def consult_on_point(item: AgendaItem, *, point: str, actor: Actor, ground: str = "") -> AgendaItem:
-    """Make the item a numbered 諮問 with a draft of its 諮問書, or reword its point. Raises DomainError."""
+    """Turn the agenda item into a numbered consultation (諮問) on `point`, or reword its point if it has one.
+
+    A consultation letter (諮問書) is drafted where possible. Raises DomainError.
+    """
     action = "consult_on_point"
     item = _locked_open_item(item, actor, action)
     if obstacle := consultation_points.obstacle_to_point(item):
@@ -54,7 +57,10 @@ def consult_on_point(item: AgendaItem, *, point: str, actor: Actor, ground: str 
 
 @transaction.atomic
 def withdraw_point(item: AgendaItem, *, reason: str, actor: Actor) -> AgendaItem:
-    """Make the item a report again. Its number is free again unless it has been used. Raises DomainError."""
+    """Turn a consultation on a point back into a report.
+
+    Its number is freed unless already used. Raises DomainError.
+    """
     action = "withdraw_point"
     item = _locked_open_item(item, actor, action)
     if not item.point or item.proposal is None:
@@ -76,7 +82,10 @@ def withdraw_point(item: AgendaItem, *, reason: str, actor: Actor) -> AgendaItem
 
 @transaction.atomic
 def choose_ground(item: AgendaItem, *, ground: str, actor: Actor) -> Consultation:
-    """Record why the law lets the body be asked, and put it into the draft of the 諮問書. Raises DomainError."""
+    """Store the legal ground of the item's consultation, and put it into the draft consultation letter (諮問書).
+
+    Raises DomainError.
+    """
     action = "choose_ground"
     meeting = locked_meeting(item.meeting, actor, action)
     consultation = Consultation.objects.filter(items=item).first()
@@ -97,7 +106,7 @@ def choose_ground(item: AgendaItem, *, ground: str, actor: Actor) -> Consultatio
 
 def _locked_open_item(item: AgendaItem, actor: Actor, action: str) -> AgendaItem:
     locked_meeting(item.meeting, actor, action)
-    item = AgendaItem.objects.select_for_update(of=("self",)).get(pk=item.pk)  # a result locks only the item
+    item = AgendaItem.objects.select_for_update(of=("self",)).get(pk=item.pk)  # recording a result locks only the item
     if item.is_removed:
         raise DomainError("この議題は、次第から削除されています。会議のページから、改めて操作してください。")
     if has_outcome(item):

@@ -1,4 +1,4 @@
-"""A matter goes onto an agenda with its paper."""
+"""The service that puts a matter on a meeting's agenda together with its paper."""
 
 from django.db import transaction
 from django.utils import timezone
@@ -16,9 +16,10 @@ from nerima_core.history.write_context import Actor
 
 @transaction.atomic
 def bring_matter(meeting: Meeting, *, matter: Matter, actor: Actor) -> AgendaItem:
-    """A 諮問 gets its number, or keeps that of an earlier meeting.
+    """Put the matter on the meeting's agenda with its paper, and return the agenda item.
 
-    Raises DomainError: too early, or on another agenda.
+    A consultation (諮問) gets a number, or keeps the one from an earlier meeting. Raises DomainError if the meeting
+    cannot take the matter, for example because it is too early, or if the matter is on another agenda.
     """
     meeting = locked_meeting(meeting, actor, "add_agenda_item")
     if there := open_items(matter.code, matter.row.pk).order_by("pk").first():

@@ -1,4 +1,6 @@
-"""Carries the result of a 諮問 on a point to its proposal, which is reported whatever the result is."""
+"""Applies the result of a consultation (諮問) on a point to its proposal, which counts as reported
+whatever the result.
+"""
 
 from councils.letters.queries import DECISIONS
 from councils.models import Outcome, Result
@@ -12,12 +14,15 @@ from registry.records.states import Route
 
 
 def was_heard(outcome: Outcome) -> bool:
-    """Say whether the council dealt with the item. One that was put off without being put to it waits as a whole."""
+    """Return whether the council dealt with the item. One deferred without a vote is still entirely pending."""
     return outcome.result != Result.CONTINUED or outcome.vote is not None
 
 
 def follow_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bool:
-    """Return whether this result has reported the locked proposal; an earlier meeting may have heard it already."""
+    """Apply the outcome of a consultation on a point to the locked proposal, and notify its department.
+
+    Return whether this outcome marked the proposal as reported; an earlier meeting may already have done so.
+    """
     item = outcome.item
     is_reported = was_heard(outcome) and bool(open_records(proposal.records(), Route.REPORT))
     if is_reported:
@@ -32,7 +37,7 @@ def follow_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bool:
 
 
 def follow_undo(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
-    """Take the day and the number off the sheets again."""
+    """Clear the council date and consultation number from the proposal's records when a point's outcome is undone."""
     item = outcome.item
     if item.point and item.proposal is not None and item.consultation is not None:
         points.clear_consultation(

@@ -8,7 +8,10 @@ from nerima_core.history.write_context import Actor
 
 
 def store_presenters(item: AgendaItem, presenters: Sequence[Presenter], *, actor: Actor, action: str) -> None:
-    """Make the item's rows equal to `presenters`, which are only read. The caller has checked the permission."""
+    """Update the agenda item's stored Presenter rows to match `presenters`, which are not modified.
+
+    The caller has checked the permission.
+    """
     stored = presenters_of(item)
     for row in stored[len(presenters) :]:
         row.store_as(actor, action=action, is_removed=True)

@@ -1,4 +1,4 @@
-"""Shows the pages of a 諮問 on a point, and of a 諮問's ground."""
+"""Views for consulting (諮問) on a point of a proposal, and for choosing a consultation's legal ground."""
 
 from councils.agenda import consultation_points
 from councils.agenda.forms import GroundForm, PointForm
@@ -58,7 +58,7 @@ class ChooseGroundView(ItemStepView):
     success_message = "諮問の根拠を保存しました。"
 
     def get_next_url(self, result: object) -> str:
-        """Lead on to the draft, which is read before it goes out."""
+        """Return the URL of the draft consultation letter, to be read before it is issued, or else the back URL."""
         letters = CouncilLetter.objects.filter(consultation__items=self.object, kind=LetterKind.CONSULTATION)
         draft = letters.filter(status=PaperStatus.DRAFT).first()
         return next_url(draft) if draft else self.get_back_url()

@@ -1,4 +1,4 @@
-"""From an accepted proposal to the agenda of a meeting."""
+"""The view for choosing the meeting whose agenda takes an accepted proposal."""
 
 from django.http import HttpResponse
 from django.shortcuts import render
@@ -18,12 +18,16 @@ from registry.records.models import Proposal
 
 @require_GET
 def choose_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
-    """付議する会議の選択: the meetings that can take the proposal, the nearest first; else the one that has it."""
+    """Show the meetings that can take the proposal (付議する会議の選択), nearest first.
+
+    Redirect to the agenda if there is only one, or to the meeting that already has the proposal.
+    """
     proposal = rules.find(Proposal.objects.all(), request.user, "view_proposal", pk=pk)
     kinds = [kind for kind in ROUTES if candidates(kind).filter(pk=pk).exists()]
     meetings = meetings_ahead()
     offers = [(meeting, kind) for meeting in meetings for kind in _blocks(meeting, kinds)]
-    # A 審査会 or a 第三者点検 hears proposals only where it is the council too.
+    # An appeals board (審査会) or review body (第三者点検) hears proposals only where it is also the council, so list
+    # it last.
     offers.sort(key=lambda offer: offer[0].body.kind in (BodyKind.APPEALS, BodyKind.REVIEW))
     listed = meetings.filter(items__proposal=proposal, items__is_removed=False)
     if not kinds and (meeting := listed.last()):
@@ -37,7 +41,10 @@ def choose_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
 
 
 def _blocks(meeting: Meeting, kinds: list[BlockKind]) -> list[BlockKind]:
-    """What no meeting may be asked any more is reported."""
+    """Return the agenda sections among `kinds` in which the meeting can take the proposal.
+
+    If the body can no longer be consulted on proposals, the proposal can at most be reported.
+    """
     if consults_on_files(meeting.body, meeting.held_on) or BlockKind.CONSULTATION not in kinds:
         return kinds
     return [BlockKind.REPORT] if BlockKind.REPORT in kinds or not is_asked_under_the_act(meeting.held_on) else []

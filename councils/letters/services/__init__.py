@@ -1,1 +1,1 @@
-"""Services for the council's 諮問書 and 答申書."""
+"""Services for the council's consultation letters (諮問書) and opinions (答申書)."""

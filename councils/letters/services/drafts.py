@@ -1,4 +1,4 @@
-"""Drafts and edits a letter, and records that the chair has confirmed an opinion."""
+"""Services that draft and edit a council letter, and record the chair's confirmation of an opinion (答申書)."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -36,7 +36,10 @@ _KIND = CouncilLetter.PAPER_KIND
 def draft_council_letter(
     item: AgendaItem, *, kind: str, organ: Department | None, on: date, actor: Actor, upload: Upload | None = None
 ) -> CouncilLetter:
-    """Draft the letter of the item's 諮問. A second click gives the same draft. Raises DomainError."""
+    """Create a draft letter of `kind` for the agenda item's consultation (諮問).
+
+    A repeated submission returns the existing draft. Raises DomainError.
+    """
     action = DRAFT_ACTIONS[kind]
     locked_meeting(item.meeting, actor, action)
     item = AgendaItem.objects.get(pk=item.pk)
@@ -58,7 +61,10 @@ def draft_council_letter(
 
 
 def draft_correction(old: CouncilLetter, sentence: str, on: date, actor: Actor) -> CouncilLetter:
-    """Draft a letter of today with the words of `old` and the present facts."""
+    """Create a draft correction of the letter `old`, dated `on`, with its text and the current meeting data.
+
+    `sentence` is printed as the correction note.
+    """
     action = DRAFT_ACTIONS[old.kind]
     rules.require_action(actor, action)
     if obstacle := blockers.missing_source(old):
@@ -67,7 +73,7 @@ def draft_correction(old: CouncilLetter, sentence: str, on: date, actor: Actor) 
     copied = {name: getattr(old, name) for name in names} | _content(old)
     letter = CouncilLetter(**copied, paper_day=on, correction_note=sentence)
     if queries.outdated().filter(pk=old.pk).exists():
-        letter.upload = None  # it states what no longer holds
+        letter.upload = None  # The uploaded PDF is out of date.
     letter_texts.fill(letter, Dispatch.objects.of(_KIND, old.pk).get().made_from)
     letter.store_as(actor, action=action)
     approvals.note_facts(_KIND, letter, actor=actor, action=action)
@@ -84,7 +90,10 @@ def edit_council_letter(
     upload: Upload | None = None,
     removes_upload: bool = False,
 ) -> CouncilLetter:
-    """Save `values` by field name. Other words need the chair's confirmation again. Raises StaleEdit."""
+    """Save `values`, a dict from field name to value, on a draft letter.
+
+    Changing the content clears the chair's confirmation. Raises StaleEdit.
+    """
     letter = lock_and_authorize(letter, actor, _EDIT)
     letter.check_lock(lock)
     before = _content(letter)
@@ -104,14 +113,14 @@ def edit_council_letter(
 
 
 def take_facts(letter: CouncilLetter, made_from: Snapshot, actor: Actor) -> None:
-    """Bring a locked draft up to date."""
+    """Update a locked draft letter from the current meeting data, and clear the chair's confirmation."""
     if obstacle := blockers.missing_source(letter):
         raise DomainError(obstacle)
-    letter.check_lock(letter.lock)  # whoever has it open sees that it changed
+    letter.check_lock(letter.lock)  # Increment the version, so that open edit forms become stale.
     stated = (str(letter.consultation_number), letter.resolution)
     letter_texts.fill(letter, made_from)
     if letter.upload is not None and stated != (str(letter.consultation_number), letter.resolution):
-        letter.upload = None  # no fact can be put into it
+        letter.upload = None  # An uploaded PDF cannot be updated.
         side_effects.report(
             "別に作成したPDFの添付の解除（現在の審議の結果と諮問番号に合うPDFを、「編集」で添付し直してください）"
         )
@@ -123,9 +132,9 @@ def take_facts(letter: CouncilLetter, made_from: Snapshot, actor: Actor) -> None
 def confirm_opinion(
     letter: CouncilLetter, *, confirmed_on: date, confirmed_by: str, on: date, actor: Actor, reason: str = ""
 ) -> CouncilLetter:
-    """Record the chair's confirmation of the present words. A member's name in them needs a `reason` to stay.
+    """Record that the chair has confirmed the current text of the opinion (答申書).
 
-    Raises DomainError, FactsChanged, ValidationError.
+    `reason` is required if the text names a member. Raises DomainError, FactsChanged, ValidationError.
     """
     letter = lock_and_authorize(letter, actor, "confirm_opinion")
     if not letter.is_opinion:
@@ -146,7 +155,7 @@ def confirm_opinion(
 
 @transaction.atomic
 def undo_opinion_confirmation(letter: CouncilLetter, *, reason: str, actor: Actor) -> CouncilLetter:
-    """Take back a confirmation that was not given, with the 決裁 that rests on it."""
+    """Undo the chair's confirmation of an opinion (答申書), and void any approval (決裁) based on it."""
     action = "undo_opinion_confirmation"
     letter = lock_and_authorize(letter, actor, action)
     if letter.confirmed_on is None:
@@ -165,7 +174,7 @@ def drop_council_letter(letter: CouncilLetter, *, reason: str, actor: Actor) -> 
 
 
 def require_finished(letter: CouncilLetter) -> None:
-    """Raise DomainError unless the draft is complete and has the present facts."""
+    """Raise DomainError unless the draft letter is complete and matches the current meeting data."""
     if obstacle := blockers.missing_source(letter) or blockers.unfinished_text(letter):
         raise DomainError(obstacle)
     require_unchanged(approvals.ApprovalState.of(kinds.get(_KIND), letter).changes)

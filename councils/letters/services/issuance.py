@@ -1,4 +1,4 @@
-"""Issues a letter, and brings it to the meeting's papers and to the departments."""
+"""Services that issue a council letter, add it to the meeting papers and notify the departments."""
 
 from datetime import date
 
@@ -39,7 +39,10 @@ def issue_council_letter(
     allow_missing: bool = False,
     particulars: IssueDetails = NO_PARTICULARS,
 ) -> CouncilLetter:
-    """Keep its PDF, which never changes again. Raises DomainError, NotApproved, FileHeld, MissingGlyphs."""
+    """Issue the council letter and store its final PDF.
+
+    Raises DomainError, NotApproved, FileHeld, MissingGlyphs.
+    """
     letter = lock_and_authorize(letter, actor, ACTION)
     require_ready(letter)
     if letter.paper_day > on:
@@ -62,14 +65,20 @@ def issue_council_letter(
 
 
 def _end_earlier_publications(opinion: CouncilLetter, actor: Actor) -> None:
-    """Cancelling a correction revives the earlier paper, whose words must not go public again by themselves."""
+    """Unpublish the earlier opinions (答申書) on the same consultation.
+
+    Cancelling a correction puts the earlier letter back in force, and it must not become public again automatically.
+    """
     earlier = OpinionPublication.objects.filter(letter__consultation=opinion.consultation, withheld_reason="")
     for publication in earlier:
         publication.store_as(actor, action=ACTION, withheld_reason="新しい答申書を発出したため")
 
 
 def _note_conditions(opinion: CouncilLetter, actor: Actor) -> None:
-    """Conditions and a 付帯意見 that no proposal carries become a 要対応事項, unless the result records the past."""
+    """Create a follow-up (要対応事項) from the opinion's conditions and supplementary opinion (付帯意見).
+
+    Does nothing if a proposal already tracks them, or if the result was entered as a historical record.
+    """
     item = opinion.item
     if not item.outcome.expects_opinion or (item.proposal_id and not item.point):
         return
@@ -79,7 +88,7 @@ def _note_conditions(opinion: CouncilLetter, actor: Actor) -> None:
 
 
 def require_ready(letter: CouncilLetter) -> None:
-    """Raise what keeps a draft from its 決裁 and its issue."""
+    """Raise an exception if the draft letter is not ready for approval (決裁) and issue."""
     require_finished(letter)
     if letter.is_opinion and letter.confirmed_on is None:
         raise DomainError(
@@ -90,7 +99,11 @@ def require_ready(letter: CouncilLetter) -> None:
 
 
 def pass_on(letter: CouncilLetter, words: str, on: date, actor: Actor) -> None:
-    """Follow an issue or a cancellation. The office hears of an opinion in place of a 課 without an account."""
+    """Update the meeting papers, or notify the departments, after a letter is issued or cancelled.
+
+    A consultation letter (諮問書) updates the papers. An opinion (答申書) sends a notice that ends in `words`; the
+    privacy office receives it in place of a department with no user who may read the item.
+    """
     if not letter.is_opinion:
         for item in queries.items_of(letter.consultation):
             join_papers(item, actor=actor)

@@ -1,4 +1,4 @@
-"""Keeps the 諮問書 in force among the papers of each meeting that is still to hear its 諮問."""
+"""Adds the consultation letter (諮問書) in force to the papers of each meeting that is still to hear it."""
 
 from django.db.models import Q, QuerySet
 
@@ -11,13 +11,17 @@ from nerima_core.history.write_context import Actor
 
 
 def letter_papers(item: AgendaItem) -> QuerySet[MeetingPaper]:
-    """Return the item's papers that are a 諮問書, in force or not."""
+    """Return the agenda item's meeting papers that are consultation letters (諮問書), in force or not."""
     letters = CouncilLetter.objects.filter(Q(consultation=item.consultation_id), kind=LetterKind.CONSULTATION)
     return item.papers.filter(file__digest__in=letters.values("file__digest"))
 
 
 def join_papers(item: AgendaItem, *, actor: Actor) -> None:
-    """A correction takes the 資料番号 of the letter that it replaces. A meeting that is over keeps what it had."""
+    """Make the agenda item's meeting papers contain only the consultation letter (諮問書) now in force, if any.
+
+    Other papers are untouched. A correction inherits the paper number (資料番号) of the letter that it replaces. Does
+    nothing if the meeting is over.
+    """
     if item.consultation_id is None or item.meeting.status not in UNDER_WAY:
         return
     number = None

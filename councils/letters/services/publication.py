@@ -14,7 +14,10 @@ from nerima_core.organization.locks import lock_and_authorize
 
 @transaction.atomic
 def publish_opinion(letter: CouncilLetter, *, on: date, actor: Actor) -> OpinionPublication:
-    """An opinion that is published again keeps its address and its first day. Raises DomainError, FileHeld."""
+    """Publish an issued opinion (答申書).
+
+    A republished opinion keeps its URL and original publication date. Raises DomainError, FileHeld.
+    """
     letter = lock_and_authorize(letter, actor, "publish_opinion")
     if obstacle := blockers.to_publication(letter):
         raise DomainError(obstacle)
@@ -27,7 +30,10 @@ def publish_opinion(letter: CouncilLetter, *, on: date, actor: Actor) -> Opinion
 
 @transaction.atomic
 def withhold_opinion(letter: CouncilLetter, *, reason: str, actor: Actor) -> OpinionPublication:
-    """Decide against its publication, or end it. Raises DomainError, ReasonRequired."""
+    """Record the decision not to publish an opinion (答申書), unpublishing it if it is online.
+
+    Raises DomainError, ReasonRequired.
+    """
     letter = lock_and_authorize(letter, actor, "withhold_opinion")
     if not letter.is_opinion:
         raise DomainError(blockers.to_publication(letter))

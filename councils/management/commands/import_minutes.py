@@ -1,4 +1,4 @@
-"""会議要録の取込み: an existing 要録 from the command line (docs/commands.md)."""
+"""The command that imports existing minutes (会議要録) from a file. See docs/commands.md."""
 
 import json
 import re
@@ -28,12 +28,14 @@ _VALUES = {name: value for value in Value for name in (value.value, value.label)
 
 
 class Command(ProjectCommand):
-    """会議要録を取り込む。 Exit codes: 0 done, 1 refused (nothing is written), 2 wrong call."""
+    """Import a meeting's minutes (会議要録) from a Word or text file.
+
+    Exit codes: 0 success, 1 rejected (nothing is written), 2 usage error.
+    """
 
     help = "会議要録（Word文書またはテキスト）を、会議・名簿・次第・資料・発言として取り込みます。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The options of docs/commands.md."""
         parser.add_argument("file", metavar="FILE", type=Path, help="取り込むファイル（.docx、.txt）")
         parser.add_argument("--dry-run", action="store_true", help="確認のみ行い、登録しない")
         parser.add_argument("--add-members", action="store_true", help="名簿にない委員を名簿に追加する")
@@ -48,7 +50,7 @@ class Command(ProjectCommand):
         parser.add_argument("--format", choices=["json"], default="json", help="出力形式（初期値: json）")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Say what was understood, and take it over unless it is a rehearsal."""
+        """Parse the minutes file, import it unless `--dry-run` is given, and print a JSON report."""
         path, answers = options["file"], _answers(options)
         given = {"actor": SYSTEM, "add_members": options["add_members"], "strict": options["strict"]}
         try:
@@ -98,7 +100,10 @@ def _one_of(choices: dict[str, Any], name: str) -> Any:
 
 
 def _require_lines(plan: Plan, options: dict[str, Any]) -> None:
-    """A flag that names no line would answer nothing, and say nothing."""
+    """Raise CommandError if a `--role` or `--text` option matches no line of the file.
+
+    The option would otherwise be ignored silently.
+    """
     numbers = {line.number for line in plan.text.lines}
     for rows, _ in _pairs(options, "role") + _pairs(options, "text"):
         if numbers.isdisjoint(_rows(rows)):

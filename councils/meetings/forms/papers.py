@@ -1,4 +1,4 @@
-"""Validates the paper of a known item, and the day on which a packet was sent."""
+"""Form helpers for adding a paper to a given agenda item, and for the date on which a packet was sent."""
 
 from datetime import date
 
@@ -10,7 +10,7 @@ from nerima_core.web.forms import StepForm, date_field
 
 
 def narrow_to_item(form: AddPaperForm, item: AgendaItem) -> None:
-    """Leave out what the item settles."""
+    """Hide the form's agenda item field, and remove the fields that do not apply to `item`."""
     if item.subject != Subject.INCIDENT:
         form.fields.pop("report", None)
     if item.subject != Subject.ASSESSMENT and item.matter_kind != "annual-report":
@@ -23,5 +23,5 @@ class DistributionDayForm(StepForm):
 
 
 def offered_sending_day(meeting: Meeting, today: date) -> date | None:
-    """After the meeting, today is not the day on which its papers left."""
+    """Return the default sending date for a meeting's packet: today, or None once the meeting date has passed."""
     return today if today <= meeting.held_on else None

@@ -1,4 +1,4 @@
-"""The form of a written meeting's replies."""
+"""The form for members' replies to a meeting held in writing (書面開催)."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ from nerima_core.web.forms import StepForm, textarea_field
 
 
 class RepliesForm(StepForm):
-    """A day and a text for each member who has a seat."""
+    """A form with a reply date and reply text for each member of a meeting held in writing (書面開催)."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -31,11 +31,10 @@ class RepliesForm(StepForm):
             )
 
     def rows(self) -> list[tuple[Attendance, list[forms.BoundField]]]:
-        """Each member with the two fields."""
+        """Return each member's attendance row with its bound date and reply fields."""
         return [(row, [self[f"day-{row.pk}"], self[f"reply-{row.pk}"]]) for row in self.attendances]
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
         given = self.cleaned_data
         replies = {row.pk: (given[f"day-{row.pk}"], given[f"reply-{row.pk}"]) for row in self.attendances}
         return {"replies": replies, "lock": given["lock"]}

@@ -1,4 +1,4 @@
-"""The ways back of a meeting: its opening, its end and its cancellation are undone, with the reason."""
+"""Services that undo a meeting's opening, closing or cancellation, and record the reason."""
 
 from typing import Any
 
@@ -23,7 +23,10 @@ from registry.records.states import Route
 
 @transaction.atomic
 def undo_opening(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
-    """開会の取消し: nothing was begun; the members' answers and attendance stay. Raises DomainError."""
+    """Undo the meeting's opening (開会の取消し), and clear its items' start times.
+
+    Members' replies and attendance are kept. Raises DomainError.
+    """
     action = "undo_opening"
     meeting = locked_meeting(meeting, actor, action)
     if Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
@@ -35,7 +38,8 @@ def undo_opening(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
         item.save_as(actor, action=action, reason=reason)
     last = meeting.history.filter(action="open_meeting").order_by("-history_id").first()
     planned = last and meeting.history.filter(history_id__lt=last.history_id).latest("history_id")
-    if planned and planned.starts_at is None and meeting.starts_at == last.starts_at:  # the opening gave it its time
+    # The start time was set by opening the meeting, so clear it.
+    if planned and planned.starts_at is None and meeting.starts_at == last.starts_at:
         meeting.starts_at = meeting.ends_at = None
     meeting.status = _planned_status(meeting)
     return save_meeting(meeting, actor, action, reason)
@@ -43,7 +47,10 @@ def undo_opening(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
 
 @transaction.atomic
 def reopen_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
-    """閉会・流会の取消し: the items that its end carried over are open again. Raises DomainError, MovedOn."""
+    """Undo the meeting's closing or abandonment (閉会・流会の取消し), and reopen the items that this carried over.
+
+    Raises DomainError, MovedOn.
+    """
     action = "reopen_meeting"
     meeting = locked_meeting(meeting, actor, action)
     if Minutes.objects.filter(meeting=meeting, published_on__isnull=False).exists():
@@ -69,9 +76,10 @@ def reopen_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
 
 @transaction.atomic
 def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: int | None = None) -> list[AgendaItem]:
-    """中止の取消し, with the agenda and its papers; `number`: where another meeting has taken its own.
+    """Undo the meeting's cancellation (中止の取消し), restore its agenda and papers, and return the items not restored.
 
-    Returns the items that stay removed, because they have gone another way since. Raises ValidationError.
+    Items that have been handled differently since stay removed. Pass `number` if another meeting has taken this
+    meeting's number. Raises ValidationError.
     """
     action = "undo_cancellation"
     meeting = locked_meeting(meeting, actor, action)
@@ -108,7 +116,9 @@ def _require_not_listed_again(item: AgendaItem) -> None:
 
 
 def _dropped_items(meeting: Meeting) -> QuerySet[AgendaItem]:
-    """Return the items that the latest cancellation removed, without those that an earlier undo has left out."""
+    """Return the agenda items removed by the meeting's latest cancellation, excluding those left out by an earlier
+    undo.
+    """
     items = meeting.items.filter(is_dropped=True).select_related("block", "proposal")
     earlier_undo = meeting.history.filter(action="undo_cancellation").order_by("history_id").last()
     if earlier_undo is None:
@@ -127,7 +137,7 @@ def _can_return(item: AgendaItem, cancelled: Any) -> bool:
     if item.proposal is None:
         elsewhere = open_items(item.matter_kind, item.matter_row) if item.matter_row else item.carried_to.all()
         return not elsewhere.filter(is_removed=False).exists()
-    # One that was withdrawn or settled before the cancellation still needs its result at this meeting.
+    # A proposal withdrawn or decided before the cancellation still needs its result at this meeting.
     later_writes = item.proposal.history.filter(history_date__gt=cancelled.history_date)
     is_as_then = not later_writes.exclude(action=STORE_APPROVAL_DAY).exists()
     fits = is_as_then or waiting(kind).filter(pk=item.proposal.pk).exists()

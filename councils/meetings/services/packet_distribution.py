@@ -1,4 +1,4 @@
-"""Records when a packet that was made has gone to the members."""
+"""Records the date on which a packet of meeting papers was sent to the members."""
 
 from datetime import date
 
@@ -17,7 +17,7 @@ from nerima_core.history.write_context import Actor
 def record_distribution(
     distribution: Distribution, *, distributed_on: date | None, on: date, actor: Actor
 ) -> Distribution:
-    """Store the day of sending, or with None that it was not sent after all. Raises ValidationError."""
+    """Save the date on which meeting papers were sent; None marks them as not sent. Raises ValidationError."""
     locked_meeting(distribution.meeting, actor, "record_distribution")
     distribution.refresh_from_db()
     former_day = distribution.distributed_on

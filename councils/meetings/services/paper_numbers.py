@@ -1,4 +1,4 @@
-"""Renumbers a meeting's papers in the order of its agenda, while nothing that has gone out cites their numbers."""
+"""Renumbers a meeting's papers in agenda order, as long as nothing already sent cites their numbers."""
 
 from collections.abc import Sequence
 
@@ -15,7 +15,10 @@ _ACTION = "number_file_papers"
 
 
 def new_numbers(meeting: Meeting, parts: Sequence[Part]) -> dict[int, int]:
-    """Map each number that is out of order to its new one. Those of removed papers are used again."""
+    """Return a dict from old to new number for the meeting papers that are out of agenda order.
+
+    The numbers of removed papers are reused.
+    """
     in_order = list(dict.fromkeys(paper.number for part in parts for line in part.lines for paper in line.papers))
     numbers = set(in_order)
     if max(numbers, default=0) > len(numbers):
@@ -30,7 +33,10 @@ def are_numbers_cited(meeting: Meeting) -> bool:
 
 @transaction.atomic
 def renumber_papers(meeting: Meeting, *, actor: Actor) -> Meeting:
-    """A packet that was made and not sent becomes outdated. Raises DomainError."""
+    """Renumber the meeting's papers in agenda order.
+
+    A packet that was generated but not sent becomes outdated. Raises DomainError.
+    """
     meeting = locked_meeting(meeting, actor, _ACTION)
     if are_numbers_cited(meeting):
         raise DomainError("資料の送付後や開会後は、振り直せません。必要な場合は、資料の編集で番号を変更してください。")
@@ -40,7 +46,7 @@ def renumber_papers(meeting: Meeting, *, actor: Actor) -> Meeting:
         if old is not None:
             _move(meeting, old, pending.pop(old), actor)
             continue
-        # No two papers may share a number, so one of a cycle steps aside first.
+        # Two papers may not share a number, so break the cycle with a temporary one.
         old = min(pending)
         spare = max(meeting.papers.values_list("number", flat=True)) + 1
         _move(meeting, old, spare, actor)
@@ -50,5 +56,5 @@ def renumber_papers(meeting: Meeting, *, actor: Actor) -> Meeting:
 
 def _move(meeting: Meeting, old: int, new: int, actor: Actor) -> None:
     for paper in meeting.papers.filter(number=old, is_removed=False):
-        paper.check_lock(paper.lock)  # whoever has it open sees that it changed
+        paper.check_lock(paper.lock)  # Increment the version, so that open edit forms become stale.
         paper.store_as(actor, action=_ACTION, number=new)

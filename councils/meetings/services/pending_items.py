@@ -1,4 +1,4 @@
-"""Puts waiting matters on a meeting's agenda, each with its paper and its numbers."""
+"""Adds pending matters to a meeting's agenda, with their papers and numbers."""
 
 from collections.abc import Collection
 from datetime import date
@@ -18,7 +18,10 @@ from registry.records.models import Proposal
 
 @transaction.atomic
 def add_waiting_matters(meeting: Meeting, *, keys: Collection[str], on: date, actor: Actor) -> list[WaitingMatter]:
-    """Add those of `keys` that still wait, all or none, and return them. A second press finds none."""
+    """Add the pending matters named by `keys` to the meeting's agenda in one transaction, and return them.
+
+    Keys that are no longer pending are ignored, so a repeated submission adds nothing.
+    """
     meeting = locked_meeting(meeting, actor, "put_on_agenda")
     chosen = [line for line in waiting_matters(meeting, actor, on) if line.key in keys]
     for line in chosen:
@@ -37,7 +40,7 @@ def add_waiting_matters(meeting: Meeting, *, keys: Collection[str], on: date, ac
 
 @transaction.atomic
 def add_missing_filing_papers(meeting: Meeting, *, actor: Actor) -> list[MeetingPaper]:
-    """Give each proposal on the agenda the paper that it lacks, and return those papers."""
+    """Add the missing meeting papers for each proposal on the agenda, and return the new papers."""
     meeting = locked_meeting(meeting, actor, "number_file_papers")
     items = meeting.items.filter(is_removed=False, proposal__isnull=False)
     return [paper for item in items for paper in add_filing_papers(item, actor=actor)]

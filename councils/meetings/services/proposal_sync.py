@@ -1,4 +1,4 @@
-"""A proposal and the meetings that have it say the same, from whichever side a step is taken or undone."""
+"""Keeps a proposal consistent with its agenda items when a step is taken or undone on either side."""
 
 from collections.abc import Collection
 from typing import Any
@@ -28,7 +28,7 @@ _BLANK: dict[str, Any] = {
 
 
 def connect_signals() -> None:
-    """Called once, while the application starts."""
+    """Connect the receivers that update meetings when proposals or incident reports change. Call once at startup."""
     undo_signals.result_undone.connect(_result_undone)
     undo_signals.acceptance_undone.connect(_acceptance_undone)
     undo_signals.withdrawal_undone.connect(_withdrawal_undone)
@@ -36,12 +36,16 @@ def connect_signals() -> None:
 
 
 def route_of(item: AgendaItem) -> Route:
-    """Which records of its proposal an item is about."""
+    """Return the route (report or consultation) of the proposal's records that the agenda item covers."""
     return Route.REPORT if item.reports_filing else Route.CONSULTATION
 
 
 def align(proposal: Proposal, *, actor: Actor, action: str, reason: str = "") -> None:
-    """It is 付議 while an item of it has no outcome, and put off as of its last 継続審議."""
+    """Update the proposal's status and deferral date from its agenda items.
+
+    A pending proposal is scheduled (付議) while any of its items has no outcome. The deferral date is that of its last
+    deferral (継続審議).
+    """
     put_off = _outcomes(proposal).filter(
         result=Result.CONTINUED, item__block__kind=BlockKind.CONSULTATION, item__point=""
     )
@@ -56,7 +60,7 @@ def align(proposal: Proposal, *, actor: Actor, action: str, reason: str = "") ->
 
 
 def write_outcome(item: AgendaItem, *, actor: Actor, action: str, reason: str = "", **values: Any) -> Outcome:
-    """The item's one row, with nothing left of an outcome that was undone."""
+    """Create or overwrite the agenda item's Outcome with `values`, resetting any data from an undone outcome."""
     outcome = Outcome.objects.filter(item=item).first() or Outcome(item=item)
     values = _BLANK | {"decided_on": item.meeting.held_on} | values
     outcome.store_as(actor, action=action, reason=reason, **values)
@@ -65,7 +69,7 @@ def write_outcome(item: AgendaItem, *, actor: Actor, action: str, reason: str = 
 
 
 def revoke(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
-    """The item is open again; the vote goes with the last outcome that rests on it."""
+    """Mark the outcome as undone, which reopens its agenda item. Remove its vote if no other outcome uses it."""
     outcome.store_as(actor, action=action, reason=reason, is_undone=True, undone_reason=reason)
     matters.follow(outcome, actor)
     point_results.follow_undo(outcome, actor=actor, action=action, reason=reason)
@@ -76,7 +80,7 @@ def revoke(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
 
 
 def written_by(outcome: Outcome) -> str:
-    """The action that wrote it last."""
+    """Return the name of the action that last wrote the outcome."""
     return str(outcome.history.latest("history_id").action)
 
 
@@ -93,7 +97,7 @@ def _result_undone(
 
 def _acceptance_undone(proposal: Proposal, actor: Actor, action: str, reason: str, **kwargs: Any) -> None:
     for item in _open_items(proposal).select_related("meeting__body"):
-        if item.meeting.status == MeetingStatus.CLOSED:  # its agenda is history
+        if item.meeting.status == MeetingStatus.CLOSED:  # A closed meeting's agenda cannot be changed.
             phrase = "受理の取消しによる取下げ"
             write_outcome(item, result=Result.WITHDRAWN, phrase=phrase, actor=actor, action=action, reason=reason)
         else:

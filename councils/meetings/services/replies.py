@@ -1,4 +1,4 @@
-"""書面開催の回答: on which day each member replied, and what."""
+"""Records the date and text of each member's reply to a meeting held in writing (書面開催)."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -16,7 +16,10 @@ from nerima_core.history.write_context import Actor
 def record_replies(
     meeting: Meeting, *, replies: Mapping[int, tuple[date | None, str]], lock: int, actor: Actor
 ) -> Meeting:
-    """`replies`: day and text by the key of the attendance; no day for no reply. Raises StaleEdit, DomainError."""
+    """Save the members' replies to a meeting held in writing (書面開催).
+
+    `replies` maps an attendance id to (date, text); a date of None means no reply. Raises StaleEdit, DomainError.
+    """
     action = "record_replies"
     meeting = locked_meeting(meeting, actor, action)
     if not meeting.is_written:

@@ -1,4 +1,4 @@
-"""Reads what the three views of a meeting's page share."""
+"""Loads the data shared by the three tabs of a meeting's page."""
 
 from collections.abc import Iterable, Mapping
 
@@ -25,12 +25,15 @@ _ACTIONS = [
     "strike_out_meeting", "call_members", "record_all_present", "take_chair", "run_meeting",
 ]  # fmt: skip
 
-# The context of the roster, or of a written meeting's replies, where one is open above the view.
+# Template context for the roster, or a written meeting's replies, when that panel is open above the tab.
 type Roster = Mapping[str, object]
 
 
 class MeetingPage:
-    """`view` is the route of the view, and `actions` are those that it offers besides the heading's and the cards'."""
+    """The data shared by the tabs of a meeting's page, loaded for one user.
+
+    `view` is the tab's URL name. `actions` are the tab's own actions, besides those of the heading and the cards.
+    """
 
     def __init__(self, meeting: Meeting, user: User, view: str, actions: Iterable[str]) -> None:
         self.meeting = meeting
@@ -71,7 +74,9 @@ class MeetingPage:
         return WardSpeakersForm(meeting=self.meeting)
 
     def follow_ups(self) -> QuerySet[FollowUp]:
-        """Return the 要対応事項 of this and the body's earlier meetings that the council has not been told of."""
+        """Return the follow-ups (要対応事項) of this and the body's earlier meetings not yet reported to
+        the council.
+        """
         rows = FollowUp.objects.filter(meeting__body=self.meeting.body_id, meeting__held_on__lte=self.meeting.held_on)
         rows = rows.filter(status__in=[FollowUpStatus.OPEN, FollowUpStatus.ANSWERED])
         return rules.permitted(rows, self.user, "view_followup").select_related("meeting__body")

@@ -1,4 +1,6 @@
-"""Shows the view 準備: the agenda with its papers and 諮問書, what waits for it, the notice and the packet."""
+"""A meeting's preparation tab (準備): the agenda with its papers and letters, pending matters,
+convocation and packet.
+"""
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
@@ -53,7 +55,11 @@ def preparation_page(
     chosen: Order | None = None,
     roster: Roster | None = None,
 ) -> HttpResponse:
-    """`stale` is the refusal of the order `chosen`, which the page then shows beside the present one."""
+    """Render the meeting's preparation tab (準備).
+
+    `stale` is the error that rejected the submitted agenda order `chosen`, which is then shown beside the current
+    order.
+    """
     page = MeetingPage(meeting, request.user, PREPARATION, _ACTIONS)
     rows = meeting.papers.filter(is_removed=False).select_related("item", "paper__proposal", "file")
     rows = rows.prefetch_related("attachments__file", "attachments__same_as__paper", "attachments__same_as__file")
@@ -72,10 +78,10 @@ def preparation_page(
     waiting_lines = waiting_matters(meeting, request.user, page.today) if "put_on_agenda" in page.may else []
     waiting = _waiting(meeting, waiting_lines, request.GET.get("chosen", ""))
     steps = [notice.step, *(cell.step for cell in letters.values() if cell.step)]
-    # A paper that waits for its 決裁 has no button, but what follows it is not the next step yet.
+    # A document awaiting approval (決裁) has no button, but it still blocks the steps after it.
     if blocking_step([notice.step]) is None and not any(cell.is_unissued for cell in letters.values()):
         steps.append(packet.step)
-        if packet.shows != "making":  # that card comes back by itself, with the next primary button
+        if packet.shows != "making":  # That card reloads itself, with the next primary button.
             steps.append(opening)
     # Each of these has a primary button of its own.
     is_interrupted = bool(roster or stale or changes or waiting["chosen"] or not page.lines)
@@ -112,7 +118,10 @@ def preparation_page(
 
 
 def _waiting(meeting: Meeting, lines: Sequence[WaitingMatter], chosen_key: str) -> dict[str, object]:
-    """A task names its matter in `chosen_key`, which then comes first."""
+    """Return the template context for the matters waiting for the agenda, listing `chosen_key` first.
+
+    Links from to-dos set `chosen_key`.
+    """
     shown = sorted(lines, key=lambda line: line.key != chosen_key)[:_MOST_WAITING]
     chosen = next((line for line in shown if line.key == chosen_key), None)
     return {
@@ -120,7 +129,8 @@ def _waiting(meeting: Meeting, lines: Sequence[WaitingMatter], chosen_key: str) 
         "waiting_count": len(lines),
         "plain_keys": [line.key for line in shown if line.is_plain],
         "chosen": chosen,
-        # A 審査会 or a 第三者点検 hears proposals and reports only where it is the council too.
+        # An appeals board (審査会) or a review body (第三者点検) hears proposals and reports only if it is also the
+        # council.
         "is_waiting_folded": chosen is None and meeting.body.kind in (BodyKind.APPEALS, BodyKind.REVIEW),
     }
 
@@ -142,9 +152,9 @@ def _attendance(meeting: Meeting) -> dict[str, object]:
     members = len(roll)
     needed = None
     if not roll:
-        with suppress(AmbiguousTermError):  # 出欠を入力 names it
+        with suppress(AmbiguousTermError):  # The attendance page (出欠を入力) reports this error.
             members = len(roster_of(meeting.body, meeting.held_on, meeting.term))
-    with suppress(NoBodyRule):  # the remarks name it
+    with suppress(NoBodyRule):  # The page's remarks report this error.
         needed = needed_of(rule_of(meeting.body, meeting.held_on).quorum, members)
     return {
         "roll": roll,

@@ -1,4 +1,4 @@
-"""Shows the view 事後: the results with their 答申書, the minutes, and what the council has asked for."""
+"""A meeting's results tab (事後): the results with their opinions (答申書), the minutes and the follow-ups."""
 
 from collections.abc import Iterable
 
@@ -27,7 +27,10 @@ def meeting_results(request: SignedInRequest, pk: int) -> HttpResponse:
 
 
 def _open_opinions(page: MeetingPage, cells: Iterable[LetterCell]) -> set[int]:
-    """Return the keys of the 答申書 whose conditions or opinion are no 要対応事項 yet."""
+    """Return the ids of the meeting's opinions (答申書) that still need a follow-up (要対応事項).
+
+    These have conditions or a supplementary opinion (付帯意見). Empty if the user may not create follow-ups.
+    """
     has_any = any(cell.letter and (cell.letter.conditions or cell.letter.opinion) for cell in cells)
     if "create_followup" not in page.may or not has_any:
         return set()

@@ -1,4 +1,4 @@
-"""Shows a meeting's own address in the view that the meeting has reached."""
+"""Serves a meeting's main URL with the tab that matches the meeting's progress."""
 
 from django.http import HttpResponse
 from django.views.decorators.http import require_GET

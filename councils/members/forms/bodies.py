@@ -14,7 +14,7 @@ _RULE = ("session_restart", "consultation_restart", "quorum", "basis")
 
 
 class BodyForm(StepForm):
-    """A new body with its rule and its current term."""
+    """A form for creating a council body with its rule and its current term."""
 
     name = forms.CharField(
         label="名称", max_length=120, help_text="条例や要綱のとおりに入力します。開催通知と会議要録に印刷されます。"
@@ -39,7 +39,7 @@ class BodyForm(StepForm):
     optional_notes = {"parent": "小委員会のときは必須", "term_number": "期ごとに数えるときは必須"}
 
     def clean(self) -> dict[str, Any]:
-        """Numbers that restart with each term need one, as do its dates."""
+        """Require a term number if numbering restarts with each term, or if term dates are given."""
         super().clean()
         given = self.cleaned_data
         by_term = Restart.TERM in (given.get("session_restart"), given.get("consultation_restart"))
@@ -49,14 +49,13 @@ class BodyForm(StepForm):
         return given
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
         given = super().arguments()
         rule = {name: given.pop(name) for name in _RULE}
         return given | {"rule": rule}
 
 
 class CategoriesForm(StepForm):
-    """The name of each category, which of them are retired, and one to add."""
+    """A form for renaming and retiring member categories, and for adding one."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -76,7 +75,6 @@ class CategoriesForm(StepForm):
         )
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
         given = self.cleaned_data
         return {
             "edits": {code: (given[f"name_{code}"], code not in given["retired"]) for code in self.known},

@@ -1,4 +1,4 @@
-"""Setting up a body (審議体), and the categories of its members."""
+"""Services that set up a council body (審議体) and the categories of its members."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -31,7 +31,7 @@ def create_body(
     ends_on: date | None = None,
     omits_letters: bool = False,
 ) -> Body:
-    """A body with all that its first meeting needs: its rule, the phrases of results and, if given, the current term.
+    """Create a council body with its rule, its default result phrases and, if given, its current term.
 
     Raises ValidationError.
     """
@@ -56,7 +56,10 @@ def create_body(
 
 
 def follow_renaming(sender: Any, renaming: Renaming, **kwargs: Any) -> None:
-    """Receiver of `ward_renamed`: a body that is named after the municipality or served by its office follows."""
+    """Update the bodies' names and secretariat names after the municipality or its privacy office is renamed.
+
+    Receives the `ward_renamed` signal.
+    """
     before, after = renaming.before, renaming.after
     for body in Body.objects.all():
         was = (body.name, body.office)
@@ -68,13 +71,16 @@ def follow_renaming(sender: Any, renaming: Renaming, **kwargs: Any) -> None:
         try:
             body.full_clean()
         except ValidationError:
-            continue  # the name is taken or too long: the office chooses one in マスタ管理
+            continue  # The name is taken or too long; the office must choose one in master data (マスタ管理).
         body.save_as(renaming.actor, action="edit_reference", reason=renaming.reason)
 
 
 @transaction.atomic
 def edit_member_categories(*, edits: Mapping[str, tuple[str, bool]], added: Sequence[str], actor: Actor) -> None:
-    """Rename or retire categories (`edits`: code → name, is_offered), and add others. Raises ValidationError."""
+    """Rename, retire and add member categories. Raises ValidationError.
+
+    `edits` maps a category code to (name, is_offered).
+    """
     rules.require_action(actor, "edit_member_categories")
     known = categories()
     changed = [known[code] for code, edit in edits.items() if edit != (known[code].name, known[code].is_offered)]
@@ -89,7 +95,7 @@ def edit_member_categories(*, edits: Mapping[str, tuple[str, bool]], added: Sequ
 
 
 def new_category(name: str, known: dict[str, MemberCategory]) -> MemberCategory:
-    """An unsaved category under a free code, which is added to `known`."""
+    """Return a new unsaved member category with an unused code, and add it to `known`."""
     code = next(code for number in count(1) if (code := f"own-{number}") not in known)
     known[code] = MemberCategory(code=code, name=name)
     return known[code]

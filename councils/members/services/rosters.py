@@ -14,7 +14,10 @@ from nerima_core.history.write_context import Actor
 
 @dataclass
 class RosterRow:
-    """One checked appointment; its member, term, category and offices may be unsaved, and shared with other rows."""
+    """A validated appointment from an imported roster.
+
+    Its member, term, category and offices may be unsaved, and may be shared with other rows.
+    """
 
     seat: Appointment
     category: MemberCategory | None
@@ -24,14 +27,17 @@ class RosterRow:
 
 @transaction.atomic
 def write_roster(rows: Sequence[RosterRow], *, actor: Actor, action: str, reason: str) -> None:
-    """Save what is new or corrected in `rows`; new appointments follow those of their roster, in this order."""
+    """Bulk-save the new and corrected appointments in `rows`, with their related objects.
+
+    New appointments are appended to their roster in the given order.
+    """
     write: dict[str, Any] = {"actor": actor, "action": action, "reason": reason}
     seats = [row.seat for row in rows]
     corrected = [seat for seat in seats if seat.pk]
     renamed = _renamed(seat.member for seat in corrected)
     counted: list[Member | Appointment] = [*renamed, *corrected]
     for entry in counted:
-        entry.lock += 1  # a form that is open on the row must notice
+        entry.lock += 1  # Make open edit forms for this row stale.
     save_all_as(renamed, **write)
     save_all_as(corrected, **write)
     own = (row.category for row in rows if row.category and row.category.code not in Category.values)
@@ -52,7 +58,7 @@ def _unsaved(entries: Iterable[Any]) -> list[Any]:
 
 
 def _renamed(members: Iterable[Member]) -> list[Member]:
-    """Those whose name differs from the stored one, each once."""
+    """Return the distinct members whose name differs from the one in the database."""
     stored = set(Member.objects.values_list("pk", "surname", "given_name", "distinction"))
     changed = [one for one in members if (one.pk, one.surname, one.given_name, one.distinction) not in stored]
     return list({member.pk: member for member in changed}.values())

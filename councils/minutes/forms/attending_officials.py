@@ -1,4 +1,7 @@
-"""The fields for 区側の出席者 and the items' explainers. Likely titles stand beside them, with nothing chosen."""
+"""Form fields for the municipality's attendees (区側の出席者) and each item's explainer.
+
+Likely job titles are suggested beside them, with none preselected.
+"""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -21,7 +24,7 @@ _MAX_TITLE = 80
 
 
 class OfferField(forms.MultipleChoiceField):
-    """Offered titles to tick. One that is no longer on offer when the page comes back counts like a typed one."""
+    """Checkboxes for suggested job titles. Any value is accepted, even if it is no longer suggested on submission."""
 
     def __init__(self, label: str, titles: Iterable[str]) -> None:
         choices = [(title, title) for title in dict.fromkeys(titles)]
@@ -32,14 +35,17 @@ class OfferField(forms.MultipleChoiceField):
 
 
 class SpeakerFieldsForm(ProjectForm):
-    """What the forms share that ask who was there for the ward."""
+    """Base class for the forms that record which municipal staff attended a meeting and explained its items."""
 
     explained: Sequence[AgendaItem] = ()
 
     def add_offers(
         self, meeting: Meeting, items: Sequence[AgendaItem], named: Sequence[str], *, speakers: Sequence[str] = ()
     ) -> None:
-        """Offer the regulars, the items' heads and explainers, and `speakers`, unless they are `named` already."""
+        """Add checkboxes that suggest attendees, omitting the titles already in `named`.
+
+        The suggestions are the regular attendees, the items' department heads and explainers, and `speakers`.
+        """
         self.meeting = meeting
         self.heads = heads_of(items, meeting.held_on)
         heads = [title for item in items for title in self.heads[item.pk].values()]
@@ -48,7 +54,10 @@ class SpeakerFieldsForm(ProjectForm):
         self.fields["attending"] = OfferField("出席者の候補", self.offered)
 
     def add_explainers(self, items: Sequence[AgendaItem]) -> None:
-        """Add a field for each item, after `add_offers`. Only one that this user changed is written."""
+        """Add an explainer field and its suggestions for each agenda item. Call `add_offers` first.
+
+        Only the explainers that this user changes are saved.
+        """
         self.explained = items
         for item in items:
             self.fields[f"explainer-{item.pk}"] = forms.CharField(
@@ -63,11 +72,14 @@ class SpeakerFieldsForm(ProjectForm):
             self.fields[f"explaining-{item.pk}"] = OfferField(f"「{item}」の説明者の候補", heads)
 
     def explainer_fields(self, item: AgendaItem) -> dict[str, Any]:
-        """Return what `councils/_explainer.html` shows."""
+        """Return the context for `councils/_explainer.html`: the agenda item and its bound explainer fields."""
         return {"item": item, "typed": self[f"explainer-{item.pk}"], "offers": self[f"explaining-{item.pk}"]}
 
     def clean_speakers(self, name: str) -> None:
-        """Join what was ticked to what was typed, as `explainers` and `titles`. `name` is the field of the 区側."""
+        """Merge the checked suggestions with the entered job titles, and set `self.explainers` and `self.titles`.
+
+        `name` is the field that lists the municipality's attendees (区側).
+        """
         given = self.cleaned_data
         self.explainers: dict[int, str] = {}
         self.titles = [*titles_in(given.get(name, "")), *given.get("attending", [])]
@@ -82,7 +94,10 @@ class SpeakerFieldsForm(ProjectForm):
             self.add_error(name, f"1つの職名は{_MAX_TITLE}字までです。職名の間は「、」で区切ってください。")
 
     def _count_as_present(self, name: str, explainers: Sequence[str]) -> None:
-        """Add those who explained to the 区側, unless they are members. `name` is their field."""
+        """Add the explainers to the municipality's attendees (区側), unless they are council members.
+
+        An explainer given by a member's name causes an error on the field `name`.
+        """
         check = SpeakerCheck(self.meeting)
         for title in explainers:
             if title not in self.titles and check.names_a_member(title):
@@ -92,7 +107,7 @@ class SpeakerFieldsForm(ProjectForm):
 
 
 class WardSpeakersForm(SpeakerFieldsForm):
-    """区側の出席者 and every item's explainer, on the day or afterwards."""
+    """A form for the municipality's attendees (区側の出席者) and each item's explainer, during or after a meeting."""
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -113,7 +128,7 @@ class WardSpeakersForm(SpeakerFieldsForm):
 
     @property
     def explainer_rows(self) -> list[dict[str, Any]]:
-        """Return the fields of each item."""
+        """The template context for each agenda item's explainer fields."""
         return [self.explainer_fields(item) for item in self.explained]
 
     def clean(self) -> dict[str, Any]:
@@ -123,7 +138,10 @@ class WardSpeakersForm(SpeakerFieldsForm):
         return self.cleaned_data
 
     def _keep_later_changes(self) -> None:
-        """The page stays open through a meeting, while a colleague may add or remove a title."""
+        """Merge into the submitted job titles any that another user added or removed since the page was loaded.
+
+        The page typically stays open throughout a meeting.
+        """
         shown = titles_in(self.cleaned_data["shown_titles"])
         stored = titles_in(self.initial["titles"])
         kept = [title for title in titles_in(self.cleaned_data["titles"]) if title in stored or title not in shown]

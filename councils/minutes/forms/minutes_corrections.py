@@ -1,4 +1,4 @@
-"""The public note of a correction of minutes."""
+"""Forms for the public note on a correction of minutes."""
 
 from nerima_core.web.forms import ReasonForm, StepForm, textarea_field
 

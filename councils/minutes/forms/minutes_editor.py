@@ -1,4 +1,4 @@
-"""The form of the page on which the whole 会議要録 is edited."""
+"""The form for editing a meeting's entire minutes (会議要録) on one page."""
 
 import hashlib
 from collections.abc import Iterable, Mapping, Sequence
@@ -25,7 +25,7 @@ from nerima_core.common.validators import long_text, text_up_to
 from nerima_core.history.errors import DomainError
 from nerima_core.web.forms import textarea_field, textarea_widget
 
-PER_PAGE = 500  # six fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
+PER_PAGE = 500  # Each utterance has six fields, which must fit in DATA_UPLOAD_MAX_NUMBER_FIELDS.
 _PARTS = ("speaker", "text", "item", "remark")
 _DIVIDE = (
     "非公開の議題があるため、各議題の最初の発言の前に件名だけの行を、閉会の発言の前に「閉会」だけの行を入れてください。"
@@ -35,7 +35,7 @@ _DIVIDE = (
 
 @dataclass(frozen=True)
 class UtteranceRow:
-    """One utterance with its fields; `items`: the options of its select."""
+    """An utterance with its bound fields in the minutes editor. `items` holds the options of its agenda item select."""
 
     number: int
     utterance: Utterance
@@ -45,7 +45,10 @@ class UtteranceRow:
 
 
 class MinutesEditorForm(SpeakerFieldsForm):
-    """Each row carries a digest of what it showed, so that only what this user changed is written or can conflict."""
+    """A form for editing the header fields and utterances of minutes, and pasting a transcript.
+
+    Each row includes a digest of its displayed values, so only what this user changed is saved or can conflict.
+    """
 
     transcript = textarea_field(
         "反訳の全文",
@@ -55,11 +58,11 @@ class MinutesEditorForm(SpeakerFieldsForm):
         help_text="議題の件名だけの行と「閉会」だけの行で、振り分けます。件名の行がなければ、末尾に入ります。",
     )
     shown = forms.CharField(widget=forms.HiddenInput, max_length=64)
-    seen = forms.CharField(widget=forms.HiddenInput)  # the digest of the whole minutes
+    seen = forms.CharField(widget=forms.HiddenInput)  # A digest of the whole minutes as displayed.
 
     def __init__(self, data: QueryDict | None = None, *, minutes: Minutes, page: str | None = None) -> None:
         super().__init__(None if data is None else data.copy())
-        vars(minutes).update(following_headings(minutes))  # As a model form does, it fills its row without saving.
+        vars(minutes).update(following_headings(minutes))  # Like a ModelForm, update the instance without saving it.
         self.minutes = minutes
         self.lines = agenda_lines(minutes.meeting)
         rows = arranged(minutes, self.lines)
@@ -69,7 +72,8 @@ class MinutesEditorForm(SpeakerFieldsForm):
         self.page = Paginator([row for row in rows if not row.kind], PER_PAGE).get_page(page)
         self.utterances = list(self.page)
         self.items = {line.item.pk: line.item for line in self.lines}
-        self.items |= {row.item.pk: row.item for row in self.utterances if row.item}  # also one taken off the agenda
+        # Also include items since removed from the agenda.
+        self.items |= {row.item.pk: row.item for row in self.utterances if row.item}
         self.has_closed_item = any(line.item.is_closed for line in self.lines)
         if self.has_closed_item:
             self.fields["transcript"].help_text = _DIVIDE
@@ -94,7 +98,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
         )
         self._show("shown", {name: getattr(minutes, name) for name in HEADINGS})
         if not minutes.meeting.is_written:
-            # Imported minutes name their own attendees, so no head is offered.
+            # Imported minutes list their own attendees, so no department head is suggested.
             items = [] if minutes.imported_from_id else [line.item for line in self.lines]
             speakers = [label for label in self.absent if label not in Office.labels]
             self.add_offers(minutes.meeting, items, titles_in(minutes.ward_side), speakers=speakers)
@@ -116,7 +120,11 @@ class MinutesEditorForm(SpeakerFieldsForm):
         self._show(f"shown-{row.pk}", {f"{name}-{row.pk}": value for name, value in zip(_PARTS, stored, strict=True)})
 
     def _show(self, key: str, stored: Mapping[str, Any]) -> None:
-        """What was not touched, or was not on the page yet, follows what is stored now."""
+        """Set the initial values of a group of fields, with their digest in the hidden field `key`.
+
+        If the user left the group unchanged, or it was not on the page, its submitted data is replaced by the stored
+        values.
+        """
         values = {**stored, key: _digest(stored.values())}
         self.initial.update(values)
         if self.is_bound and self.data.get(key) in (None, self._typed(stored)):
@@ -131,29 +139,34 @@ class MinutesEditorForm(SpeakerFieldsForm):
 
     @property
     def is_outdated(self) -> bool:
-        """Return whether a colleague or the meeting's record has changed the minutes since the page was opened."""
+        """Whether another user or the meeting's record has changed the minutes since the page was opened."""
         return bool(self.cleaned_data["seen"] != self.initial["seen"])
 
     @property
     def heading_fields(self) -> list[forms.BoundField]:
-        """Return the folded headings. The 区側, and the observers while they are missing, stand in view."""
+        """The bound header fields in the editor's collapsed section.
+
+        The municipality's attendees (区側) and, while missing, the observers are shown outside that section.
+        """
         in_view = {"ward_side": not self.minutes.meeting.is_written, "observers": self.minutes.lacks_observers}
         return [self[name] for name in HEADINGS if not in_view.get(name)]
 
     @property
     def has_heading_errors(self) -> bool:
-        """Whether the folded headings must be open."""
+        """Whether a collapsed header field has an error, so that its section must be expanded."""
         return any(field.errors for field in self.heading_fields)
 
     @property
     def speakers(self) -> list[str]:
-        """What the speakers' fields suggest."""
+        """The autocomplete suggestions for the speaker fields."""
         return list(
             dict.fromkeys([*SPEAKERS, *titles_in(self.minutes.ward_side), *(row.speaker for row in self.utterances)])
         )
 
     def parts(self) -> list[dict[str, Any]]:
-        """Return each section with its explainer's fields, its rows of this page, and its box for more speech."""
+        """Return template data for each section: its explainer fields, utterances on this page and field for new
+        speech.
+        """
         numbers = {row.pk: number for number, row in enumerate(self.utterances, self.page.start_index())}
         explanations = {line.item: explanation_of(line) for line in self.lines}
         found = []
@@ -177,12 +190,12 @@ class MinutesEditorForm(SpeakerFieldsForm):
         return UtteranceRow(number, row, fields, options, any(title in self.absent for title in titles_in(row.speaker)))
 
     def clean_observers(self) -> str:
-        """Give a newly typed number its unit, as the closing form's count gets it."""
+        """Append the counter for people (名) to a newly entered number of observers, as the closing form does."""
         typed: str = self.cleaned_data["observers"]
         return f"{int(typed)}名" if typed.isdecimal() and typed != self.minutes.observers else typed
 
     def clean(self) -> dict[str, Any]:
-        """Conflicts, members' names and the transcript."""
+        """Check for edit conflicts and speakers given by a member's name, and parse any pasted text."""
         given = self.cleaned_data
         self._check_conflict("shown", HEADINGS, "title", "／".join(getattr(self.minutes, name) for name in HEADINGS))
         check = SpeakerCheck(self.minutes.meeting)
@@ -202,7 +215,8 @@ class MinutesEditorForm(SpeakerFieldsForm):
                 self._read_under(section, check)
         if given.get("transcript"):
             missing = self._read("transcript", check).missing
-            if missing and self.has_closed_item:  # Closed speech would be published, or open speech withheld.
+            # Otherwise closed speech could be published, or public speech withheld.
+            if missing and self.has_closed_item:
                 self.add_error("transcript", f"「{'」「'.join(missing)}」の行がないため、発言を振り分けられません。")
         return given
 
@@ -238,7 +252,10 @@ class MinutesEditorForm(SpeakerFieldsForm):
         return read
 
     def _read_under(self, section: Section, check: SpeakerCheck) -> None:
-        """Keep the text in its section. Another item's title is pointed out, and that of a closed one is refused."""
+        """Parse the text pasted into a section of the minutes, and assign all its utterances to that section.
+
+        Text under another item's title causes a warning, or an error if that item is closed to the public.
+        """
         name = f"said-{section.key}"
         speeches = self._read(name, check).speeches
         for item in dict.fromkeys(speech.item for speech in speeches):
@@ -251,7 +268,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
             speech.opens = section.key == OPENING
 
     def arguments(self) -> dict[str, Any]:
-        """The arguments of `save_minutes`."""
+        """Return the keyword arguments for `save_minutes`."""
         given = self.cleaned_data
         removed = [row for row in self.utterances if given[f"remove-{row.pk}"]]
         edited = {}
@@ -261,7 +278,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
                 edited[row] = values | {"item": self.items.get(values["item"])}
         stored = {name: getattr(self.minutes, name) for name in HEADINGS}
         typed = {name: given[name] for name in HEADINGS} if self._is_changed("shown", HEADINGS) else stored
-        headings = typed | {"ward_side": stored["ward_side"]}  # That one is written through the meeting.
+        headings = typed | {"ward_side": stored["ward_side"]}  # `ward_side` is saved through the meeting.
         return {
             "headings": None if headings == stored else headings,
             "ward_side": None if self.titles == titles_in(stored["ward_side"]) else self.titles,
@@ -273,6 +290,6 @@ class MinutesEditorForm(SpeakerFieldsForm):
 
 
 def _digest(values: Iterable[Any]) -> str:
-    """Alike for a text as stored and as a browser sends it back."""
+    """Return a short hash of the values, ignoring surrounding whitespace and the browser's line endings."""
     texts = ["\n".join(str(value).strip().splitlines()) for value in values]
     return hashlib.sha256(repr(texts).encode()).hexdigest()[:16]

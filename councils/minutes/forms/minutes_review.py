@@ -1,4 +1,4 @@
-"""The review of imported minutes: roles of lines, corrected values, and answers to questions."""
+"""The form for reviewing minutes before import: line roles, corrected values and answers to questions."""
 
 import re
 from copy import deepcopy
@@ -25,10 +25,13 @@ def _line_number(label: str) -> forms.IntegerField:
 
 
 class ReviewForm(ProjectForm):
-    """Whatever is sent and differs from `plan` is an answer; a field that is not sent changes nothing.
+    """A form that collects the user's corrections to a minutes import.
 
-    `original`: the plan without typed values. `then` is the button: "accept:KEY" or "ROLE:KEY" answers a question and
-    its like, "line:N" and "edit:N" lead to a line, and none imports.
+    A submitted value that differs from `plan` counts as an answer; an omitted field changes nothing. `original` is the
+    plan without manually entered values.
+
+    `then` identifies the button: "accept:KEY" or "ROLE:KEY" answers a question and identical ones, "line:N" and
+    "edit:N" go to a line, and an empty value runs the import.
     """
 
     add_members = forms.BooleanField(label="名簿にない委員を名簿に追加する", required=False)
@@ -73,7 +76,10 @@ class ReviewForm(ProjectForm):
 
     @property
     def values(self) -> list[tuple[forms.BoundField, str, str | None]]:
-        """Each field with how it is understood, and with the file's value where it was corrected."""
+        """For each importable value: its bound field, how it was interpreted, and the file's original value.
+
+        The original is None unless the user corrected the value.
+        """
         text, absent = self.plan.text, self.plan.findings.absent
         times = "〜".join(f"{at:%H:%M}" for at in (text.starts_at, text.ends_at) if at)
         echoes = {
@@ -87,11 +93,11 @@ class ReviewForm(ProjectForm):
 
     @property
     def edited_field(self) -> forms.BoundField | None:
-        """The text of the line that is being corrected."""
+        """The bound text field of the line being corrected, or None."""
         return self[f"text-{self.edited}"] if self.edited in self.lines else None
 
     def clean(self) -> dict[str, Any]:
-        """A range has a role and at least one line."""
+        """Check that a line range has both a role and at least one non-blank line."""
         given = self.cleaned_data
         if given.get("role") and "first" not in self.errors and not self._range():
             self.add_error("first", "扱いを変更する行の番号を入力してください。範囲には、内容のある行が必要です。")
@@ -104,7 +110,7 @@ class ReviewForm(ProjectForm):
         return [number for number in self.lines if 0 < first <= number <= (self.cleaned_data.get("last") or first)]
 
     def answers(self) -> Answers:
-        """The plan's answers, and those of this page."""
+        """Return the import plan's earlier answers, merged with those submitted in this form."""
         answers, given = deepcopy(self.plan.answers), self.cleaned_data
         roles = {number: LineRole(given[f"role-{number}"]) for number in self.sent}
         answers.roles |= {number: role for number, role in roles.items() if role != self.lines[number].role}
@@ -123,7 +129,7 @@ class ReviewForm(ProjectForm):
         return answers
 
     def _answer(self, answers: Answers, how: str, key: str) -> None:
-        """For the question of that key and its like."""
+        """Apply `how` ("accept" or a line role) to the question `key` and identical ones, updating `answers`."""
         for group in alike(self.plan.questions()):
             if group.first.key == key and how == "accept":
                 answers.accepted |= {doubt.key for doubt in group.doubts if doubt.weight != Severity.MISSING}
@@ -132,7 +138,7 @@ class ReviewForm(ProjectForm):
 
 
 def _correct(corrections: dict[Any, str], key: Any, typed: str, in_file: str) -> None:
-    """The file's own text is no correction."""
+    """Store `typed` in `corrections` under `key`, or remove the entry if it matches the file's text."""
     if typed.split() == in_file.split():
         corrections.pop(key, None)
     else:

@@ -1,4 +1,4 @@
-"""The import of minutes (会議要録): lines, their roles, the values that they give, and what is asked about them."""
+"""The import of minutes (会議要録): classifies a file's lines, extracts values, and raises questions for the user."""
 
 from councils.minutes.importing.preview import Plan, UnknownBody, plan_of
 

@@ -1,4 +1,4 @@
-"""The agenda (議事および配布資料): its blocks, their items, and who presents each with which papers."""
+"""Parses the agenda (議事および配布資料) of imported minutes: its blocks, items, presenters and papers."""
 
 import re
 from difflib import SequenceMatcher
@@ -45,22 +45,22 @@ _ANY_PRESENTER = re.compile(r"（([^（）]+)）\s*[―ー─－-]{2,}\s*$")
 _HANDOUT = re.compile(rf"[【（(]?資料\s*({_NUMBER})[】）)]?\s*[：:]?\s*(.*)")
 _ABOUT = re.compile(r"(?:について|の件|に関すること)。?(?:[（(【][^（(【]*[）)】])*$")
 _SET_OFF = re.compile(r"([～〜~―—─－-])[^。]*\w[^。]*\1|[（(][^（()）]+について[）)]")
-_SIMILAR = 0.7  # how much of two titles under one number is the same where one shortens the other
+_SIMILAR = 0.7  # The minimum similarity for two titles with the same number to count as one item.
 
 
 class Marker(NamedTuple):
-    """The number before a line, and how it is written: (1), 1. or 議題1."""
+    """The list number at the start of a line, and its style, such as (1), 1. or 議題1."""
 
     style: str
     number: int
 
     def follows(self, other: Marker) -> bool:
-        """Whether it is the next of the same list."""
+        """Return whether this list number comes directly after `other`, in the same style."""
         return self == (other.style, other.number + 1)
 
 
 def marker_of(line: str) -> Marker | None:
-    """None for a line without a number."""
+    """Return the list number at the start of the line, or None if it has none."""
     marker = _MARKER.match(line)
     if marker is None or (number := re.search(r"\d+", fold(marker[0]))) is None:
         return None
@@ -70,7 +70,7 @@ def marker_of(line: str) -> Marker | None:
 
 
 def names_itself(line: str) -> bool:
-    """「議題1 …」, 「諮問第8号 …」."""
+    """Return whether the line explicitly labels itself as an agenda item, as in 「議題1 …」 or 「諮問第8号 …」."""
     marker, rest = marker_of(line), without_marker(line)
     consultation = _CONSULTATION.match(rest)
     if consultation and not re.match("[のをはがと]|に(?!ついて)", rest[consultation.end() :]):
@@ -79,19 +79,22 @@ def names_itself(line: str) -> bool:
 
 
 def is_heading_of_item(line: str) -> bool:
-    """Whether the line is worded as an item's title. A bullet's point is not."""
+    """Return whether the line is phrased like the title of an agenda item. Bullet points do not count."""
     if len(line) > 400 or is_prose(line) or line.startswith(("・", "※")):
         return False
     return names_itself(line) or bool(_ABOUT.search(read_item(0, without_marker(line)).title))
 
 
 def is_bulleted_title(line: str) -> bool:
-    """「・…について」, which is an item only where the items have no numbers."""
+    """Return whether the line is an agenda item's title after a bullet, as in 「・…について」.
+
+    Such a line counts as an item only if the items are unnumbered.
+    """
     return line.startswith("・") and is_heading_of_item(line[1:].lstrip())
 
 
 def is_detail(bullet: str, above: str) -> bool:
-    """Whether the line with a bullet is a part of the item `above`, which has a number."""
+    """Return whether the bulleted line is a detail of the numbered agenda item `above`, rather than a new item."""
     own = marker_of(bullet)
     upper = marker_of(above)
     if upper is None or (own and own.style == upper.style):
@@ -106,17 +109,25 @@ def _may_belong_to(line: str, above: str) -> bool:
 
 
 def is_set_off(line: str) -> bool:
-    """「～保存期間の見直し～」, as a subtitle is written. 「―― 資料１に基づいて説明 ――」 tells what happened."""
+    """Return whether the line is enclosed in dashes or brackets like a subtitle, as in 「～保存期間の見直し～」.
+
+    Notes on the proceedings, such as 「―― 資料１に基づいて説明 ――」, do not count.
+    """
     return bool(_SET_OFF.fullmatch(line)) and not re.search("説明|資料|省略|異議|質疑", line)
 
 
 def may_be_subtitle(line: str, above: str) -> bool:
-    """Whether the line has no number and is no sentence, and `above` is an item and no block."""
+    """Return whether the line could be a subtitle of `above`.
+
+    The line must be unnumbered and not a sentence, and `above` must be an agenda item rather than a block heading.
+    """
     return not (_MARKER.match(line) or is_prose(line)) and _may_belong_to(line, above)
 
 
 def may_be_heading(line: str, last: str) -> bool:
-    """Whether a line that fits the agenda by its place alone could as well begin the next part of the minutes."""
+    """Return whether a line taken as an agenda item only by its position could instead be the next
+    section's heading.
+    """
     if _MARKER.match(line) or is_heading_of_item(line) or block_of(line) or (last and continues(last, line)):
         return False
     ends_agenda = bool(marker_of(last)) and fold(without_marker(last)) == "その他"
@@ -124,7 +135,7 @@ def may_be_heading(line: str, last: str) -> bool:
 
 
 def fits_list(line: str, last: str, *, is_next_heading: bool) -> bool:
-    """Whether the line goes on with an agenda whose last line is `last`."""
+    """Return whether the line continues an agenda list whose previous line is `last`."""
     if is_prose(line):
         return False
     if is_heading_of_item(line) or block_of(line) or _HANDOUT.match(line) or (last and continues(last, line)):
@@ -137,7 +148,11 @@ def fits_list(line: str, last: str, *, is_next_heading: bool) -> bool:
 
 
 def item_named(line: str, items: list[ParsedAgendaItem], *, exactly: bool = False) -> ParsedAgendaItem | None:
-    """The item whose title the line repeats; under the item's number also shortened, or not at all."""
+    """Return the agenda item that the line refers to, or None.
+
+    The line must repeat the item's title. If it has the item's number, the title may be omitted or, unless `exactly` is
+    set, shortened.
+    """
     if not items or len(line) > 400 or is_prose(line):
         return None
     read, marker = read_item(0, without_marker(line)), marker_of(line)
@@ -162,13 +177,13 @@ def _key(title: str) -> str:
 
 
 def without_marker(line: str) -> str:
-    """The line without the number or bullet before it."""
+    """Return the line without its leading number or bullet."""
     marker = _MARKER.match(line)
     return line[marker.end() :] if marker else line
 
 
 def block_of(line: str) -> Block | None:
-    """「Ⅰ 報告」, 「１ 諮問事項」, 「【審議事項】」."""
+    """Return a Block if the line is an agenda block's heading, such as 「Ⅰ 報告」 or 「【審議事項】」, or else None."""
     words = "".join(without_marker(line).split()).strip("【】〔〕［］＜＞<>《》：:")
     found = _BLOCK.fullmatch(words)
     if found is None:
@@ -177,7 +192,10 @@ def block_of(line: str) -> Block | None:
 
 
 def read_item(number: int, text: str) -> ParsedAgendaItem:
-    """An item from its whole text after the marker: 【諮問第８号】 title （課） ―――― 資料１."""
+    """Parse an agenda item's text into its consultation number, title, presenter and paper numbers.
+
+    `number` is the line number. `text` has no list marker, as in 「【諮問第８号】 title （課） ―――― 資料１」.
+    """
     item = ParsedAgendaItem(number, 0)
     if papers := _PAPERS.search(text):
         item.papers, text = _numbers(papers["list"]), text[: papers.start()]
@@ -196,9 +214,10 @@ def read_item(number: int, text: str) -> ParsedAgendaItem:
 def read_agenda(
     lines: list[MinutesLine], doubts: list[ImportIssue]
 ) -> tuple[list[Block], dict[int, ParsedAgendaItem | None]]:
-    """The blocks that have items, and the item that each line names; None for the heading of a block.
+    """Parse the agenda, and return its non-empty blocks and a dict from line number to the item on that line.
 
-    An item stands where it is named first, in a list or above what was said of it.
+    The value is None for a block heading. An item is positioned where it first appears, whether in a list or above its
+    discussion.
     """
     blocks: list[Block] = []
     titles: dict[int, ParsedAgendaItem | None] = {}
@@ -232,7 +251,7 @@ def read_agenda(
 
 
 def _runs(lines: list[MinutesLine]) -> list[Lines]:
-    """The lines of items that stand together."""
+    """Group the agenda item lines into runs of consecutive lines."""
     runs: list[Lines] = [[]]
     for line in lines:
         if line.role == LineRole.ITEM:
@@ -250,13 +269,16 @@ def _add_repeated(item: ParsedAgendaItem, again: ParsedAgendaItem, text: str, do
 
 
 def _own_block(text: str) -> Block | None:
-    """A Roman numeral before a few words opens a block, whatever they are."""
+    """Return a Block if the text is a Roman numeral followed by any short heading, or else None."""
     found = re.fullmatch(r"[Ⅰ-Ⅻ][.．]?\s*(\S.{0,11})", text)
     return Block(BlockKind.OTHER, found[1]) if found and "について" not in text else None
 
 
 def _entries(lines: Lines) -> Lines:
-    """The lines of one item joined: its number, 諮問番号, title and presenter may each have their own."""
+    """Join the lines that make up one agenda item, and return one (line number, text) pair for each item.
+
+    An item's list number, consultation number (諮問番号), title and presenter may each be on a separate line.
+    """
     entries: Lines = []
     last = ""
     for number, line in lines:
@@ -270,7 +292,7 @@ def _entries(lines: Lines) -> Lines:
 
 
 def continues(last: str, line: str) -> bool:
-    """Whether the line belongs to the item on the line above."""
+    """Return whether `line` continues the agenda item on the previous line, `last`."""
     so_far = without_marker(last)
     if block_of(last) or _own_block(last) or _PAPERS.search(so_far) or block_of(line):
         return False
@@ -285,13 +307,16 @@ def continues(last: str, line: str) -> bool:
 
 
 def is_tail(line: str) -> bool:
-    """Only a presenter, papers or both."""
+    """Return whether the line contains only a presenting department, paper numbers, or both."""
     rest = _PAPERS.sub("", line).rstrip("―─－-…‥・. \u3000\t")
     return not rest or bool(_PRESENTER.fullmatch(rest) or _ANY_PRESENTER.fullmatch(_PAPERS.sub("", line)))
 
 
 def _place(item: ParsedAgendaItem, text: str, blocks: list[Block], doubts: list[ImportIssue]) -> None:
-    """In the current block, unless the item says itself that it is a 諮問 or a 報告."""
+    """Append the item to the current agenda block, starting a new block if its kind differs.
+
+    An item's own text can mark it as a consultation (諮問) or a report (報告).
+    """
     is_report = _REPORT.match(text) or re.search(r"^報告第|[（(]報告[）)]$", item.title)
     kind = BlockKind.CONSULTATION if item.consultation else BlockKind.REPORT if is_report else None
     if kind and (not blocks or blocks[-1].kind != kind):
@@ -305,7 +330,7 @@ def _place(item: ParsedAgendaItem, text: str, blocks: list[Block], doubts: list[
 
 
 def _numbers(words: str) -> list[tuple[int, int]]:
-    """「1、2-1～2-3」 as (number, branch)."""
+    """Parse paper numbers such as 「1、2-1～2-3」 into (number, branch) pairs, expanding ranges."""
     papers: list[tuple[int, int]] = []
     for until, figures, twig in re.findall(r"([〜~])?(?:資料)?(\d+)(?:[-‐−ー](\d+))?", fold(words)):
         number, branch = int(figures), int(twig or 0)
@@ -318,7 +343,7 @@ def _numbers(words: str) -> list[tuple[int, int]]:
 
 
 def _add_handouts(lines: Lines, items: list[ParsedAgendaItem], doubts: list[ImportIssue]) -> None:
-    """A listed paper goes to the one item with its title."""
+    """Assign each listed handout to the only agenda item with the same title, or else add a note to `doubts`."""
     for number, line in sorted(lines):
         found = _HANDOUT.fullmatch(without_marker(line))
         named = [item for item in items if found and fold(found[2]) == fold(item.title)]

@@ -1,4 +1,4 @@
-"""Reads the words in a list of members that are no names: its closing words, and remarks about who was absent."""
+"""Parses the text other than names in a list of members: closing phrases, and remarks about absences."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -9,7 +9,8 @@ from councils.minutes.importing.speakers import MEMBER_ROLES
 _ROLE = rf"(?:{MEMBER_ROLES})(?!会)"
 _NUMBER = r"(?:\d{1,3}|[二三四五六七八九十]{1,3})"
 _TOTAL = r"(?:以上|合?計)"
-# 試験の各委員, 試験両副会長, 試験の3名の委員. A bare kanji numeral may end a given name, so it needs の or 以上.
+# Matches the words between a name and its role in 試験の各委員, 試験両副会長 and 試験の3名の委員. A bare kanji numeral
+# may end a given name, so it counts only after の or 以上.
 _BEFORE_ROLE = re.compile(
     rf"(?:の?\s?[各両]|(?:の|{_TOTAL})\s?{_NUMBER}\s?(?:[名人]の?)?|(?<![第\d])\d{{1,3}}\s?(?:[名人]の)?)\s?(?={_ROLE})"
 )
@@ -30,16 +31,16 @@ _OWN_ABSENCE = re.compile(
 )
 _NO_WHOLE_ABSENCE = re.compile(r"欠席(?:者|委員)?[:は]?(?:なし|無|\d+[名人])|(?:途中|一部|以[降後]|から|まで).*欠席")
 _ABOUT_A_MEMBER = re.compile(rf"(?P<name>.+?){_ROLE}[はがも]")
-_LONGEST = 2000  # characters; a longer text is no list of names
+_LONGEST = 2000  # Characters; longer text cannot be a list of names.
 
 
 def without_closing_words(part: str) -> str:
-    """Return one part of a list without words such as 「の各」 and 「以上」, which belong to no name."""
+    """Return an entry of a member list without closing phrases such as 「の各」 and 「以上」."""
     return _BEFORE_ROLE.sub(" ", _AT_END.sub(" ", part.rstrip("。")))
 
 
 def split_absences(text: str) -> tuple[str, list[str]]:
-    """Return the text without remarks such as 「（仮設委員は欠席）」, and the names that each of them lists."""
+    """Return the text without absence remarks such as 「（仮設委員は欠席）」, and the names listed in each remark."""
     if "欠席" not in text or len(text) > _LONGEST:
         return text, []
     names = [found["before"] or found["after"] for found in _ABSENCE_REMARK.finditer(text)]
@@ -47,12 +48,12 @@ def split_absences(text: str) -> tuple[str, list[str]]:
 
 
 def is_marked_absent(part: str) -> bool:
-    """Return whether a bracket beside a name says that this member was absent, as 「（当日欠席）」 does."""
+    """Return whether a name has a bracketed note that the member was absent, such as 「（当日欠席）」."""
     return "欠" in part and bool(_OWN_ABSENCE.search(part[:_LONGEST]))
 
 
 def remark_doubts(remarks: Sequence[tuple[int, str]], listed: Sequence[Name]) -> Iterator[ImportIssue]:
-    """Yield a note for each (line, remark) that was not used, or a question if it may change who attended."""
+    """Yield an import note for each unused (line, remark), or a question if the remark may affect attendance."""
     for line, remark in remarks:
         words = fold(remark)[:_LONGEST]
         about = _ABOUT_A_MEMBER.match(words)

@@ -1,4 +1,4 @@
-"""Who attended (出席者): the members present and absent, and the officials by their titles."""
+"""Parses the attendees (出席者) of imported minutes: members present and absent, and officials by job title."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -29,12 +29,13 @@ _LABELS = _GROUPS | {
 _ANY = "|".join(f"(?P<{key}>{words})等?" for key, words in _LABELS.items())
 _CLOSE = r"[】〕］\]＞>》）)]"
 _FIRST = re.compile(rf"{NUMBERING}?\s*[【〔［\[＜<《（(]?\s*(?:{_ANY})(?:\s*{_CLOSE}\s*[：:]?|\s*[：:]|\s|$|(?=[（(]))")
-# Within a line a label needs its colon or its brackets; 委員 there is the end of a name.
+# In the middle of a line, a label needs a colon or brackets; 委員 there is the suffix of a name.
 _WITHIN = re.compile(
     rf"(?<=[\s、])(?=[（(](?:{_GROUPS['officials']})[）)])|"
     rf"(?<=[\s、。員）)])(?=[【〔［＜（(]?(?:{_GROUPS['absent']}|{_GROUPS['officials']})\s*[：:】〕］＞])|(?<=\S)(?=[（(]欠席\w*[：:])"
 )
-_ABSENCE_MARK = re.compile(r"(?<=\w)[【〔]欠席[】〕](?=、|$)")  # It follows a name, so it begins no group.
+# This mark follows a name, so it does not start a group.
+_ABSENCE_MARK = re.compile(r"(?<=\w)[【〔]欠席[】〕](?=、|$)")
 _SEPARATOR = re.compile(rf"(?:{_AND}|[、，,；;／/\t]|(?<![ァ-ー])・|・(?![ァ-ー]))(?![^（()）【】]*[）)】])")
 _NOTE = re.compile(r"[（(【〔]([^（）()【】〔〕]*)[）)】〕]")
 _COUNT = re.compile(r"(?:\d+\s*[名人]中\s*)?(\d+)\s*[名人]")
@@ -46,14 +47,14 @@ _COLUMN = re.compile(r"氏名|役職名?|職名|区分|所属|備考|出欠")
 _AFFILIATION = re.compile("大学|[協士議合治内]会|教授|弁護士|公募|学識|代表|[区市町村]民|議員|会社|法人")
 _ROLES = re.compile(rf"({MEMBER_ROLES})(?!会)")
 _SPACED_ROLE = re.compile(r"副\s*(?:[会議座]|委\s*員)\s*長|[会議座]\s+長|委\s+員(?:\s+長(?!\S))?")
-_TWO_FULL_NAMES = re.compile(r"[一-鿿々]{2}\w+\s+[一-鿿々]{4,}")  # The second is too long for a given name.
+_TWO_FULL_NAMES = re.compile(r"[一-鿿々]{2}\w+\s+[一-鿿々]{4,}")  # The second word is too long for a given name.
 _ABSENCES = ("欠席", "欠", "×")
 _FLAGS = ("出席", "出", "○", "〇", *_ABSENCES)
 
 
 @dataclass
 class Attendees:
-    """`printed`: all that is said of the members, as it stands in the file."""
+    """The people listed in imported minutes. `printed` is the file's own text about the members."""
 
     members: list[Name] = field(default_factory=list)
     absent: list[Name] = field(default_factory=list)
@@ -62,26 +63,28 @@ class Attendees:
 
 
 def has_label(text: str) -> bool:
-    """Whether the line begins with the name of a group: 欠席, 事務局, 市側."""
+    """Return whether the line starts with the label of an attendee group, such as absent (欠席) or secretariat
+    (事務局).
+    """
     return bool(_FIRST.match(text))
 
 
 def is_list(text: str) -> bool:
-    """Whether the line lists members even without a heading."""
+    """Return whether the line is recognizable as a list of council members without a heading above it."""
     label = _FIRST.match(text)
     return bool(label and label["attendees"]) or len(_ROLES.findall(text)) > 1
 
 
 def is_row(cells: list[str]) -> bool:
-    """Whether the cells are a row of a list of members: its office stands first, or 出席 last."""
+    """Return whether the table cells are a row of a member list, with a role first or an attendance mark last."""
     return bool(_ROLES.fullmatch(fold(cells[0]))) or fold(cells[-1]) in (*_FLAGS, "出欠")
 
 
 def fits(text: str, group: LineRole, last: str) -> bool:
-    """Whether the line goes on with a list of people whose last line is `last`."""
+    """Return whether the text continues a list of attendees whose previous line is `last`."""
     if "について" in text:
         return False
-    if "\t" in text:  # a row of a list of people, or the next row of the form
+    if "\t" in text:  # Either a row of the attendee table, or the next row of the surrounding form.
         first = text.partition("\t")[0]
         is_listed = is_row(text.split("\t")) or has_label(text) or _is_official(first) or _COLUMN.fullmatch(fold(first))
         return bool(is_listed or _AFFILIATION.search(text) or _ROLES.fullmatch(fold(text.rpartition("\t")[2])))
@@ -98,7 +101,7 @@ def fits(text: str, group: LineRole, last: str) -> bool:
         return False
     if not last or last.endswith(("、", "，")) or is_cut(last) or fold(text) in _FLAGS or _COLUMN.fullmatch(fold(text)):
         return True
-    # A name by itself: a list has them one below the other, or writes each with a blank in it.
+    # A bare name: lists put one on each line, or write each with a space in it.
     is_alike = bool(_SEPARATOR.search(text)) == bool(_SEPARATOR.search(last)) and not _ROLES.search(last)
     is_title = group == LineRole.OFFICIALS and OFFICIAL.fullmatch(text)
     return bool(is_title or "、" in text or re.fullmatch(r"\w{1,4}(?:\s+\w{1,4})+\W*.*", text)) or (
@@ -107,16 +110,24 @@ def fits(text: str, group: LineRole, last: str) -> bool:
 
 
 def groups_of(text: str, group: LineRole, *, is_chosen: bool) -> tuple[LineRole, LineRole]:
-    """The group that a line under `group` begins with, and the one that it ends with."""
+    """Return the attendee groups (present, absent or officials) in effect at the start and end of a line.
+
+    `group` is the group in effect above the line.
+    """
     found = [one for one, _ in _stretches(text, group, is_chosen=is_chosen)]
-    is_aside = len(found) > 1 and re.search(r"[（(]欠席\w*[：:][^（(]*[）)]$", text)  # it ends with its bracket
+    # A bracketed absence ends at its closing bracket.
+    is_aside = len(found) > 1 and re.search(r"[（(]欠席\w*[：:][^（(]*[）)]$", text)
     return found[0], found[-2 if is_aside else -1]
 
 
 def read_attendees(
     lines: list[MinutesLine], doubts: list[ImportIssue], typed: Mapping[str, str] | None = None
 ) -> Attendees:
-    """Reads the lines of `PEOPLE`. `typed` replaces whole groups, and takes a member out of the other one."""
+    """Parse the attendee lines into members present, members absent and officials.
+
+    `typed` maps a group to text entered by the user. It replaces that whole group, and a member named in it is removed
+    from the other group of members.
+    """
     own: list[ImportIssue] = []
     found = _read(list(_groups(lines, own)), own)
     texts = {group: text for group in PEOPLE if (text := (typed or {}).get(group)) is not None}
@@ -176,7 +187,7 @@ def _parts(text: str) -> list[str]:
 
 
 def _is_remark(note: str) -> bool:
-    """Return whether a bracket holds more than a role, a count, an absence or the mark that tells namesakes apart."""
+    """Return whether a bracketed note is something other than a role, count, absence or namesake distinction."""
     words = fold(note)
     if _is_distinction(note) or _ROLES.fullmatch(words) or words in _FLAGS or remarks.is_marked_absent(f"（{note}）"):
         return False
@@ -188,12 +199,15 @@ def _printed(members: list[str], absent: list[str]) -> str:
 
 
 def _groups(lines: list[MinutesLine], doubts: list[ImportIssue]) -> Iterator[tuple[int, LineRole, str]]:
-    """Each stretch of text with its group; lines of a page are joined first, but never across a heading."""
+    """Yield (line number, attendee group, text) for each segment of the attendee lines.
+
+    Wrapped lines are joined first, but never across a heading.
+    """
     joined: list[MinutesLine] = []
     goes_on = False
     for line in lines:
         if line.role not in PEOPLE:
-            goes_on = goes_on and line.role == LineRole.LEFT_OUT  # a page's number
+            goes_on = goes_on and line.role == LineRole.LEFT_OUT  # Skip a page number.
             continue
         is_rest = goes_on and line.value == line.text and not line.is_chosen and not has_label(line.value)
         if is_rest and line.role != LineRole.OFFICIALS and _parts_two_names(joined[-1].value, line.value):
@@ -212,7 +226,10 @@ def _groups(lines: list[MinutesLine], doubts: list[ImportIssue]) -> Iterator[tup
 
 
 def _parts_two_names(above: str, below: str) -> bool:
-    """Whether the words on both sides of a line break are each as long as a whole name of the list."""
+    """Return whether a line break in a list falls between two names rather than inside one.
+
+    It does if the text on each side is at least as long as the shortest other name on the upper line.
+    """
     *others, last = (_bare(part) for part in _SEPARATOR.split(above))
     first = _bare(_SEPARATOR.split(below)[0])
     shortest = min((len(name) for name in others if name), default=0)
@@ -224,12 +241,15 @@ def _bare(part: str) -> str:
 
 
 def _stretches(line: str, group: LineRole, *, is_chosen: bool) -> Iterator[tuple[LineRole, str]]:
-    """A label within the line begins another group. That at its beginning does not overrule the clerk."""
+    """Split a line at its attendee group labels, and yield (group, text) for each segment.
+
+    A label at the start of the line does not override a role chosen by the user (`is_chosen`).
+    """
     for at, text in enumerate(_WITHIN.split(_ABSENCE_MARK.sub("（欠席）", line))):
         rest = text.strip()
         is_headed = has_label(rest) or group == LineRole.OFFICIALS or "、" in rest
         while label := _FIRST.match(rest):
-            # 委員 under 欠席者 is a member's role, not the start of those present.
+            # Under "absent" (欠席者), 委員 is a member's role and does not start the list of those present.
             is_role = group == LineRole.ABSENT and fold(label["attendees"] or "") == "委員"
             group = group if is_role or (is_chosen and not at) else LineRole(str(label.lastgroup))
             rest = rest[label.end() :].strip()
@@ -260,7 +280,10 @@ def _add(found: Attendees, names: list[Name], is_absent: bool, number: int, doub
 
 
 def _names(part: str, number: int, doubts: list[ImportIssue]) -> list[Name]:
-    """「山田会長」, 「会長 山田 太郎」, 「中村（三）委員」, or several with blanks between them."""
+    """Parse the member names in one list entry, such as 「山田会長」, 「会長 山田 太郎」 or 「中村（三）委員」.
+
+    An entry may contain several names separated by spaces.
+    """
     text = _SPACED_ROLE.sub(lambda found: "".join(found[0].split()), part)
     text = _NOTE.sub(lambda note: note[0] if _is_distinction(note[1]) else " ", text)
     names = []
@@ -272,7 +295,7 @@ def _names(part: str, number: int, doubts: list[ImportIssue]) -> list[Name]:
                 continue
             if re.fullmatch(r"[^\W\d]{1,10}|[ァ-ー・]+", surname) and not _AFFILIATION.search(written):
                 names.append(Name(surname, mark[1] if mark else "", given, number))
-            else:  # an affiliation in a cell of its own hides no name
+            else:  # An affiliation on its own contains no name, so it only gets a note.
                 is_sure = _AFFILIATION.search(written) and len(written.split()) == 1
                 doubts.append(
                     ImportIssue(
@@ -291,7 +314,10 @@ def _is_distinction(note: str) -> bool:
 
 
 def _apart(words: str) -> list[str]:
-    """Two words are one name, as are characters spaced out; more are several, parted at the widest gaps."""
+    """Split space-separated text into individual names.
+
+    Two words, or spaced-out characters, are normally one name. Longer text is split at its widest gaps.
+    """
     parts = words.split()
     if _TWO_FULL_NAMES.fullmatch(words):
         return parts

@@ -1,4 +1,4 @@
-"""What the reading of minutes yields, and the measures of text that its parts share."""
+"""The data classes produced by parsing minutes, and the text helpers shared by the parser's modules."""
 
 import re
 import unicodedata
@@ -14,42 +14,43 @@ ENDS = ("。", "＞", "―", "」", "）", ")", "？", "?", "！", "!", "．", "
 # Bullets that come with a list copied from a web page or from Word, whose symbol fonts use the private use area.
 PASTED_BULLETS = "•◦‣⁃∙·▪▫▶▸►➢➤✓･\uf06c\uf06e\uf075\uf0a7\uf0b7\uf0d8\uf0fc"
 BULLET = rf"(?:[■□●○〇◯◎◆◇・*＊{PASTED_BULLETS}]|[-－–](?=\s))"
-# What numbers or marks a heading or an item: １ / 1. / （１） / ① / Ⅰ / 第１ / ■.
+# The number or bullet before a heading or an item: １ / 1. / （１） / ① / Ⅰ / 第１ / ■.
 NUMBERING = (
     rf"(?:第?\d{{1,2}}\s*[.．、)）]?|[（(]\s*\d{{1,2}}\s*[）)]|[⑴-⒇①-⑳]|[Ⅰ-Ⅻ][.．]?|[IVX]{{1,4}}[.．\s]|{BULLET})"
 )
 BULLETS = tuple(f"・○〇◯●{PASTED_BULLETS}")
-Lines = list[tuple[int, str]]  # the number of each line that is not blank, and its text
-NOBODY = "要旨"  # the label of a text without a speaker
+Lines = list[tuple[int, str]]  # (line number, text) for each non-blank line
+NOBODY = "要旨"  # "Summary": the speaker label for text without a speaker.
 
 _KANJI = "〇一二三四五六七八九"
 _SENTENCE = re.compile(r"[ぁ-ん].*[。？?！]|(?:ます|です|ません|ない|たい|[しれっ]た|[のるすい]か)[」）)]?$")
 _SENTENCE_CUT = re.compile(r"[はがてで]、|ます|です|ので|まし")
 _SHORT_PAPER = 34
-# The narrowest column of a paper holds some 21 characters; a heading is shorter.
+# The narrowest column of a meeting paper fits about 21 characters; a heading is shorter.
 _HEADING_OF_A_PAPER = 21
-# What begins a line of its own in a paper: numbers, letters, bullets, groups, a time of the day.
+# Text that starts a new paragraph in a meeting paper: a number, letter, bullet, group label, time or date.
 _BEGINS = re.compile(r"[1-9１-９][ 　]|[（(][0-9０-９]+[）)]|[⑴-⒇]|[ア-ン] |[・＜【※]|午[前後]|(?:平成|令和).+日（.）")
 
 
 class UnreadableFileError(DomainError):
-    """A file that is neither text nor a Word document, or is too long."""
+    """Raised for a minutes file that is neither text nor a Word document, or is too long."""
 
 
 class Severity(IntEnum):
-    """What a doubt asks of the clerk. The page waits for an answer to all but a note."""
+    """How serious an import issue is. The review page requires an answer to every level except NOTE."""
 
     NOTE = 0
-    OPEN = 1  # nothing wrong is stored: it passes a command, unless that is strict
-    RISKY = 2  # the guess could store a wrong value
-    MISSING = 3  # there is no guess that could be accepted
+    OPEN = 1  # Nothing wrong would be stored; the command accepts it unless --strict is given.
+    RISKY = 2  # The guess could store a wrong value.
+    MISSING = 3  # There is no guess to accept.
 
 
 @dataclass(frozen=True)
 class ImportIssue:
-    """A note or a question: its line (0 for the whole file), the words there, and what is said or asked.
+    """A note or question for the user about a minutes import.
 
-    `others`: the roles that the line may have instead. `column`: the value or the role that it is about.
+    `line` is the line number (0 for the whole file), `words` the text concerned, and `question` the message. `others`
+    are alternative roles for the line. `column` is the label of the value or role concerned.
     """
 
     line: int
@@ -61,18 +62,18 @@ class ImportIssue:
 
     @property
     def key(self) -> str:
-        """Names it in an answer."""
+        """The identifier by which an answer refers to this import issue, as "line:column"."""
         return f"{self.line}:{self.column}"
 
 
 @dataclass(frozen=True)
 class Name:
-    """委員の名: 中村（三）."""
+    """A council member's name as parsed from minutes, such as 中村（三）."""
 
     surname: str
     distinction: str = ""
     given_name: str = ""
-    line: int = field(default=0, compare=False)  # It is 0 for a name that the clerk typed.
+    line: int = field(default=0, compare=False)  # 0 for a name that the user entered.
 
     def __str__(self) -> str:
         name = self.surname + self.given_name
@@ -80,13 +81,17 @@ class Name:
 
     @property
     def listed(self) -> str:
-        """With a blank before the given name, so that it is read again as the same."""
+        """The name as text that parses back to the same parts, with a space before the given name."""
         return f"{self.surname} {self.given_name}".strip() + (f"（{self.distinction}）" if self.distinction else "")
 
 
 @dataclass
 class ParsedAgendaItem:
-    """議題: its place among the 報告 or 諮問, the 諮問番号, and the papers (number, branch) laid before the meeting."""
+    """An agenda item (議題) parsed from imported minutes.
+
+    `place` is its number among the reports (報告) or consultations (諮問), `consultation` its consultation number
+    (諮問番号), and `papers` its meeting papers as (number, branch).
+    """
 
     line: int
     place: int
@@ -97,13 +102,16 @@ class ParsedAgendaItem:
 
     @property
     def paper(self) -> int | None:
-        """The number of its first paper."""
+        """The number of the agenda item's first meeting paper, or None."""
         return self.papers[0][0] if self.papers else None
 
 
 @dataclass
 class Block:
-    """議事の区分: Ⅰ 報告. `is_implied`: by an item's own words, so it holds no other kind of item."""
+    """A section of the agenda (議事の区分) parsed from imported minutes, such as 「Ⅰ 報告」.
+
+    `is_implied` means that it was inferred from an item's text, so it contains only items of that kind.
+    """
 
     kind: str
     heading: str
@@ -113,7 +121,10 @@ class Block:
 
 @dataclass
 class ParsedUtterance:
-    """発言: the speaker's label without brackets, the paragraphs, and the item whose title stands above it."""
+    """An utterance (発言) parsed from minutes.
+
+    `speaker` is the label without brackets, and `under` is the agenda item whose title precedes the utterance.
+    """
 
     line: int
     speaker: str
@@ -123,13 +134,13 @@ class ParsedUtterance:
 
     @property
     def text(self) -> str:
-        """The paragraphs, each on a line."""
+        """The utterance's paragraphs, joined by newlines."""
         return "\n".join(self.paragraphs)
 
 
 @dataclass
 class PaperText:
-    """資料の本文: what stands behind the utterances under the title of an item."""
+    """The text of a meeting paper (資料の本文), found after the utterances under an agenda item's title."""
 
     line: int
     item: ParsedAgendaItem
@@ -140,7 +151,7 @@ class PaperText:
 
     @property
     def text(self) -> str:
-        """The body, its lines joined to paragraphs."""
+        """The meeting paper's body, with wrapped lines joined into paragraphs."""
         if not is_wrapped(self.lines):
             return "\n".join(self.lines)
         paragraphs: list[str] = []
@@ -156,11 +167,11 @@ class PaperText:
 
 @dataclass
 class MinutesText:
-    """会議要録: everything that was read from one file.
+    """Everything parsed from one file of minutes (会議要録).
 
     attendees      the members present and absent, as printed
-    closed_ground  what the file says of a meeting that was not wholly public
-    typed          the values that the clerk corrected
+    closed_ground  the file's text about a meeting that was not fully public
+    typed          the names of the values that the user corrected
     """
 
     title: str
@@ -187,39 +198,39 @@ class MinutesText:
 
     @property
     def items(self) -> list[ParsedAgendaItem]:
-        """The agenda's items, in its order."""
+        """All parsed agenda items, in agenda order."""
         return [item for block in self.blocks for item in block.items]
 
 
 def fold(text: str) -> str:
-    """Without blanks and in one width: two spellings of one text are equal."""
+    """Return the text NFKC-normalized and without whitespace, for comparison."""
     return "".join(unicodedata.normalize("NFKC", text).split())
 
 
 def width(text: str) -> float:
-    """In full-width characters."""
+    """Return the text's display width in full-width characters."""
     return sum(1 if unicodedata.east_asian_width(character) in "FWA" else 0.5 for character in text)
 
 
 def is_cut(line: str) -> bool:
-    """Whether the line fills a column of a page and stops inside a sentence."""
+    """Return whether the line looks hard-wrapped: it fills a page column and ends mid-sentence."""
     return not line.endswith(ENDS) and _HEADING_OF_A_PAPER <= width(line) <= 55
 
 
 def is_wrapped(lines: list[str]) -> bool:
-    """Whether these are the lines of a page (text copied from a PDF), and not whole paragraphs."""
+    """Return whether the lines are hard-wrapped, as in text copied from a PDF, rather than whole paragraphs."""
     return bool(lines) and sum(map(is_cut, lines[:-1])) * 8 >= len(lines)
 
 
 def is_prose(text: str) -> bool:
-    """Whether it is a sentence or the beginning of one, and not a title, a name or a value."""
+    """Return whether the text is a sentence or the start of one, rather than a title, name or value."""
     if text.count("。") <= 1 and text.endswith(("について", "について。", "こと。")):
         return False
     return bool(_SENTENCE.search(text[-200:]) or (is_cut(text) and _SENTENCE_CUT.search(text)))
 
 
 def in_figures(text: str) -> str:
-    """第十二回 → 第12回, 令和五年 → 令和5年."""
+    """Convert kanji numerals in ordinals, dates and times to digits: 第十二回 → 第12回, 令和五年 → 令和5年."""
 
     def figures(found: re.Match[str]) -> str:
         tens, ten, ones = found[0].translate(str.maketrans(_KANJI, "0123456789")).rpartition("十")

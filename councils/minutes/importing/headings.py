@@ -1,4 +1,4 @@
-"""The words that name the parts of minutes: headings, the title, and the steps of a sitting (開会)."""
+"""Recognizes the section headings, the title and procedural lines such as the opening (開会) in imported minutes."""
 
 import re
 from typing import NamedTuple
@@ -63,7 +63,7 @@ _DATED = re.compile(rf"{_YEAR}\d+月\d+日(?:\(.\))?(?:開催)?")
 
 
 class Heading(NamedTuple):
-    """The role of what stands under a heading, the heading's words, and the rest of its line."""
+    """A section heading in imported minutes: the role of the content under it, its text, and the rest of its line."""
 
     role: LineRole
     words: str
@@ -71,7 +71,10 @@ class Heading(NamedTuple):
 
 
 class Title(NamedTuple):
-    """「第７期第７回…審議会会議要録」 in its parts; `kind` is 会議要録."""
+    """The parts of a minutes title such as 「第７期第７回…審議会会議要録」.
+
+    `kind` is the document type, here 会議要録.
+    """
 
     body: str = ""
     term: int | None = None
@@ -81,15 +84,15 @@ class Title(NamedTuple):
 
     @property
     def parts(self) -> set[str]:
-        """The names of those that it has."""
+        """The names of the title's non-empty fields."""
         return {name for name, value in self._asdict().items() if value}
 
 
 def heading_of(line: str) -> Heading | None:
-    """The heading that a line begins with; its words may be spaced out (日　時)."""
+    """Return the section heading that the line starts with, or None. Its characters may be spaced out (日　時)."""
     start = prefix.end() if (prefix := _PREFIX.match(line)) else 0
     if not _HEADING.match("".join(line[start : start + 30].split())):
-        return None  # nearly every line; trying each of its lengths would be most of the time of a reading
+        return None  # Fast path for most lines: trying every prefix length would dominate the parsing time.
     for end in range(min(len(line), start + 30), start, -1):
         found = _HEADING.fullmatch("".join(line[start:end].split()))
         if found is None or line[end - 1].isspace():
@@ -104,7 +107,11 @@ _COUNTED = (LineRole.ATTENDEES, LineRole.ABSENT)
 
 
 def ceremony_of(line: str) -> re.Match[str] | None:
-    """「1 開会」, 「（午後3時 閉会）」, 「会長あいさつ」; its group `end` is set for the close."""
+    """Match a procedural line such as an opening, closing or greeting: 「1 開会」, 「（午後3時 閉会）」,
+    「会長あいさつ」.
+
+    The match's group `end` is set for a closing.
+    """
     if len(line) > 40:
         return None
     words = re.sub(rf"^{NUMBERING}(?![\d:：時])", "", line)
@@ -112,7 +119,10 @@ def ceremony_of(line: str) -> re.Match[str] | None:
 
 
 def title_of(text: str) -> Title:
-    """What a text has of a title, however little. `body` is whatever is left; see `is_title`."""
+    """Parse whichever parts of a minutes title the text contains.
+
+    `body` is whatever text is left over, so any input gives a result; use `is_title` to check it.
+    """
     key = _DATED.sub("", in_figures(fold(text)))
     session, term, year = (re.search(words, key) for words in (r"第(\d{1,4})回", r"第(\d{1,4})期", _YEAR))
     name = re.sub(r"\(・?\)|[「」【】<>]", "", re.sub(rf"第\d+[期回]|{_YEAR}", "", key))
@@ -122,7 +132,7 @@ def title_of(text: str) -> Title:
 
 
 def is_title(text: str) -> bool:
-    """Whether the text is a title, or a part of one and nothing else."""
+    """Return whether the text consists only of a minutes title, or of part of one."""
     if len(text) > 200 or "。" in text or ceremony_of(text):
         return False
     title = title_of(text)

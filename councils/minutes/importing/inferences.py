@@ -1,6 +1,6 @@
-"""会議要録から分かること: who was absent, who took the chair, how each item was settled, and what should be looked at.
+"""Infers from imported minutes who was absent, who presided, how each item was decided, and what needs checking.
 
-Only what the words say; each deduction that fails is a `ImportIssue`.
+Only explicit statements are used. A failed inference becomes an `ImportIssue`.
 """
 
 import re
@@ -41,7 +41,7 @@ _EXTENTS = {"全員": Extent.UNANIMOUS, "全員一致": Extent.UNANIMOUS, "多�
 
 @dataclass
 class Settled:
-    """採決: one count and its items."""
+    """A decision (採決) inferred from imported minutes: its result and vote, and the agenda items that it covers."""
 
     items: list[ParsedAgendaItem]
     result: str
@@ -54,27 +54,27 @@ class Settled:
 
 @dataclass
 class Findings:
-    """読み取った事実: of one 要録."""
+    """The facts inferred from one set of imported minutes: absences, who presided, decisions and topics."""
 
     absent: list[Name] = field(default_factory=list)
-    total: int | None = None  # members in all, as said
-    late: list[str] = field(default_factory=list)  # offices
+    total: int | None = None  # The total number of members, as stated.
+    late: list[str] = field(default_factory=list)  # The offices whose holders arrived late.
     chairs: list[tuple[str, ParsedAgendaItem | None]] = field(
         default_factory=list
-    )  # office, from which item (None: the opening)
+    )  # Each entry is (office, the item from which it presided); None means from the opening.
     settled: list[Settled] = field(default_factory=list)
     subjects: dict[int, ParsedAgendaItem] = field(
         default_factory=dict
-    )  # line of an utterance → the item that it is about
+    )  # Maps an utterance's line number to the item that it is about.
     doubts: list[ImportIssue] = field(default_factory=list)
 
 
 def findings_of(minutes: MinutesText) -> Findings:
-    """What the utterances of `minutes` say about the sitting."""
+    """Infer absences, who presided, decisions and import issues from the utterances of parsed minutes."""
     found = Findings()
     _who_was_there(minutes, found)
     _what_was_dealt_with(minutes, found)
-    if minutes.members:  # without them no quorum can be shown, which every result needs
+    if minutes.members:  # Every result needs a quorum, which cannot be shown without members.
         _how_it_was_settled(minutes, found)
     _what_to_look_at(minutes, found)
     found.doubts.sort(key=lambda doubt: doubt.line)
@@ -82,7 +82,7 @@ def findings_of(minutes: MinutesText) -> Findings:
 
 
 def explained_items(text: str, items: Sequence[ParsedAgendaItem]) -> list[ParsedAgendaItem]:
-    """The items whose papers the lines 「――― 資料１に基づいて説明 ―――」 of `text` name."""
+    """Return the agenda items whose papers `text` cites in explanation lines like 「――― 資料１に基づいて説明 ―――」."""
     numbers = [int(one) for words in _EXPLAINED.findall(text) for one in _PAPER.findall(words.translate(DIGITS))]
     by_paper = {number: item for item in items for number, _ in item.papers} if numbers else {}
     return [by_paper[number] for number in numbers if number in by_paper]
@@ -111,7 +111,11 @@ def _who_was_there(minutes: MinutesText, found: Findings) -> None:
 
 
 def _what_was_dealt_with(minutes: MinutesText, found: Findings) -> None:
-    """An explanation line names its paper; what follows is about its item, and who spoke before it led the meeting."""
+    """Record in `found` which agenda item each utterance is about, and who presided.
+
+    An explanation line cites a paper, so what follows is about that paper's item. The chair or vice-chair who last
+    spoke before it is taken to be presiding.
+    """
     items = minutes.items
     item: ParsedAgendaItem | None = None
     heading: ParsedAgendaItem | None = None
@@ -136,7 +140,7 @@ def _what_was_dealt_with(minutes: MinutesText, found: Findings) -> None:
 
 
 def _office_of(said: ParsedUtterance) -> str:
-    """会長 or 副会長, also behind a name."""
+    """Return the speaker's office, chair (会長) or vice-chair (副会長), or "". The office may follow a name."""
     found = _CHAIR.search(said.speaker)
     if found is None:
         return ""
@@ -186,14 +190,17 @@ def _settled(
             found.doubts.append(ImportIssue(said.line, f"＜{mark}＞", "結果の印として読めません。"))
             return None
     if settled.extent == Extent.MINORITY:
-        return None  # not approved; whether it was refused or put off, the mark does not say
+        return None  # Not approved, but the mark does not say whether it was rejected or deferred.
     if settled.extent == Extent.MAJORITY or settled.against:
         settled.result = Result.BY_MAJORITY
     return settled
 
 
 def _what_to_look_at(minutes: MinutesText, found: Findings) -> None:
-    """Unresolved marks, and days after the meeting: a slip of the tongue stays, with what the paper says beside it."""
+    """Add import notes for unresolved marks in the utterances, and for dates that are invalid or after the meeting.
+
+    A misspoken date is kept; the note quotes the meeting paper's date if that is one year earlier.
+    """
     papers = [(paper, fold("".join(paper.lines))) for paper in minutes.papers]
     for said in minutes.said:
         for mark in unresolved(said.text):

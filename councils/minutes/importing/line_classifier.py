@@ -1,8 +1,8 @@
-"""Proposes the role of each line.
+"""Proposes a role for each line of imported minutes.
 
-A heading only says what is expected under it. A line that does not look like that is never taken because it follows:
-it is recognised by itself, or left out and asked about. A role that the clerk chose stands, and the proposals for
-the lines below it go on from there.
+A heading only says what is expected below it. A line that does not look like that is never accepted just because of its
+position: it is either recognized on its own, or left out with a question. A role chosen by the user is kept, and
+classification of the following lines continues from it.
 """
 
 import re
@@ -26,7 +26,7 @@ from councils.minutes.importing.speakers import Speakers
 from councils.minutes.importing.speech import SpeechReader
 from nerima_core.common.plausibility.outliers import is_page_mark, running_key
 
-_TOP = 20  # lines in which the title is looked for
+_TOP = 20  # The number of leading lines searched for the title.
 _MINUTES = re.compile(r"(?:会議|議事)(?:要?録|要旨|概要)\s*(?:[（(【][^（(【]*[)）】])?$")
 _PAGE_MARK = "ページ番号またはページごとの標題として読みました。取り込みません。"
 _TURN = re.compile(r"^[（(【○〇◎●]|[：:\t]|(?:長|委員|事務局)$")
@@ -43,7 +43,10 @@ _FITS = {
 
 
 def propose(source: MinutesSource, chosen: Mapping[int, LineRole], doubts: list[ImportIssue]) -> list[MinutesLine]:
-    """Every line with its role; a doubt for each that is left out, or whose role is a guess."""
+    """Classify each line of the minutes by role, and return the lines.
+
+    `chosen` gives the roles set by the user. An issue is added to `doubts` for each omitted line or guessed role.
+    """
     lines = [
         MinutesLine(
             number, text, text, chosen.get(number, LineRole.LEFT_OUT), number in chosen, indent=source.indents[number]
@@ -59,7 +62,7 @@ def propose(source: MinutesSource, chosen: Mapping[int, LineRole], doubts: list[
 
 
 def _chosen_value(line: MinutesLine) -> str:
-    """Without its heading, also one that the reader does not know."""
+    """Return the text of a line whose role the user chose, without its heading, even an unrecognized one."""
     heading = heading_of(line.text)
     if line.role in (*SPEECH, LineRole.PAPER):
         return heading.rest if heading and heading.role == LineRole.UTTERANCE and heading.rest else line.text
@@ -74,7 +77,10 @@ def _value_under(heading: Heading) -> str:
 
 
 def _first_meeting(lines: list[MinutesLine], doubts: list[ImportIssue]) -> list[MinutesLine]:
-    """A second 日時 opens another meeting if a title stands above it, or 出席者 below."""
+    """Return the lines of the first meeting only, and add an issue if the file contains a second meeting.
+
+    A second date heading (日時) starts another meeting if a title precedes it or attendees (出席者) follow.
+    """
     headings = [None if line.is_chosen else heading_of(line.text) for line in lines]
     roles = [heading.role if heading else None for heading in headings]
     dates = [at for at, role in enumerate(roles) if role == LineRole.DATE]
@@ -98,7 +104,10 @@ def _first_meeting(lines: list[MinutesLine], doubts: list[ImportIssue]) -> list[
 
 
 def _without_title(lines: list[MinutesLine], doubts: list[ImportIssue]) -> list[MinutesLine]:
-    """Marks the lines that together are the title, the fullest first; one that repeats a part is left out."""
+    """Mark the lines that form the minutes' title, and return the other lines.
+
+    The most complete candidate comes first; one that repeats a part of the title is left out.
+    """
     have = {
         part for line in lines if line.is_chosen and line.role == LineRole.TITLE for part in title_of(line.value).parts
     }
@@ -119,7 +128,10 @@ def _without_title(lines: list[MinutesLine], doubts: list[ImportIssue]) -> list[
 
 
 def _title_lines(top: list[MinutesLine]) -> list[list[MinutesLine]]:
-    """What stands under 会議名, and the parts of a title above the other headings; a name may be wrapped."""
+    """Return the groups of lines that may be the title or part of it.
+
+    They are under a meeting name heading (会議名) or above the other headings. A wrapped name forms one group.
+    """
     groups: list[list[MinutesLine]] = []
     is_above, wrapped = True, list[MinutesLine]()
     for line in (line for line in top if not line.is_chosen):
@@ -149,7 +161,7 @@ def _joined(lines: list[MinutesLine]) -> str:
 def _without_page_marks(
     lines: list[MinutesLine], everything: list[MinutesLine], doubts: list[ImportIssue]
 ) -> list[MinutesLine]:
-    """Page numbers, the title again in any form, and other lines that stand only beside page numbers."""
+    """Return the lines without page numbers, repeats of the title, and running headers or footers."""
     title = _joined([line for line in everything if line.role == LineRole.TITLE])
     folded, session = fold(title), title_of(title).session
     short = {at: line.text for at, line in enumerate(lines) if len(line.text) < 80 and not is_prose(line.text)}
@@ -176,20 +188,24 @@ def _without_page_marks(
 
 
 class _Outline:
-    """Takes the lines in their order. `section`: the role that is expected, UTTERANCE for all that is said."""
+    """A state machine that assigns a role to each line of imported minutes, in order.
+
+    `section` is the role currently expected; UTTERANCE covers the whole record of speech.
+    """
 
     def __init__(self, lines: list[MinutesLine], doubts: list[ImportIssue]) -> None:
         self.lines, self.doubts = lines, doubts
         self.headings = [heading_of(line.text) for line in lines]
         self.section: LineRole | None = None
         self.seen = {line.role for line in lines if line.is_chosen}
-        self.outline: agenda.Marker | None = None  # of the last heading
+        self.outline: agenda.Marker | None = None  # The list number of the last heading.
         self.speakers = Speakers()
         self.people: list[MinutesLine] = []
         self.speech: SpeechReader | None = None
         self.paper_from: int | None = None
         front = next((at for at in range(len(lines)) if self._speaks(at)), len(lines))
-        # Where each heading first stands before anybody speaks: what the file names is not guessed at.
+        # The first position of each heading before the speech begins. A role that has an explicit heading is not
+        # guessed.
         self.named = {found.role: at for at, found in reversed(list(enumerate(self.headings[:front]))) if found}
 
     def read(self) -> None:
@@ -214,11 +230,14 @@ class _Outline:
                 self._say(at) if self._begins_speech(at) else self._leave_open(line)
 
     def _follow(self, at: int, line: MinutesLine) -> None:
-        """Within what is said, one line of another role changes nothing for the next."""
+        """Update the classifier's state from a line whose role the user chose.
+
+        Within the record of speech, a single line with another role does not end that section.
+        """
         if line.role in SPEECH or self.section == LineRole.UTTERANCE:
             self._enter_speech(at).follow(at)
         elif line.role == LineRole.HEADING and self.section in PEOPLE and not self.headings[at]:
-            return  # The list of those present goes on under its sub-heading.
+            return  # The attendee list continues under this sub-heading.
         elif line.role != LineRole.TITLE:
             heading = self.headings[at]
             self._take(line, line.role)
@@ -235,7 +254,9 @@ class _Outline:
         self.seen.add(role)
 
     def _is_next_subheading(self, at: int) -> bool:
-        """Say whether the line is the next sub-heading of a list of people: 「（２）オンライン」."""
+        """Return whether line `at` is the next numbered sub-heading in an attendee list, such as
+        「（２）オンライン」.
+        """
         text = self.lines[at].text
         heading = self.headings[at]
         marker = agenda.marker_of(text)
@@ -251,7 +272,7 @@ class _Outline:
         return any(self.named.get(role, -1) > at for role in roles)
 
     def _is_heading(self, at: int, heading: Heading) -> bool:
-        """Whether its words are a heading at this place, and not a speaker, an item or a part of an utterance."""
+        """Return whether `heading` really is a section heading on line `at`, rather than a speaker, item or speech."""
         role, line = heading.role, self.lines[at]
         is_said = self.speech is not None and self.speech.has_begun
         is_marked = bool(_NUMBERED.match(line.text)) or "\t" in line.text
@@ -260,7 +281,7 @@ class _Outline:
         if role == LineRole.UTTERANCE:
             return self.section != LineRole.UTTERANCE
         if self.section == LineRole.HANDOUT and role in self.seen and _FITS[LineRole.HANDOUT].fullmatch(line.text):
-            return False  # the 次第 is handed out too
+            return False  # The agenda (次第) can itself be listed as a handout.
         if self._speaks(at) or (role not in (LineRole.ITEM, LineRole.OPENNESS) and is_said and is_prose(heading.rest)):
             return False
         if self.speech and is_said:
@@ -271,7 +292,8 @@ class _Outline:
         if role == LineRole.OFFICIALS and self.section in (LineRole.ITEM, LineRole.UTTERANCE):
             return bool(heading.rest) and not line.text.startswith(("（", "(")) and not is_prose(heading.rest)
         if role == LineRole.LEFT_OUT and self.section in PEOPLE:
-            is_in_charge = re.fullmatch(r"[^、，,長]*[課室係]", heading.rest.strip())  # a department, and nobody of it
+            # A department's name, with no person.
+            is_in_charge = re.fullmatch(r"[^、，,長]*[課室係]", heading.rest.strip())
             return not attendees.has_label(line.text) or "電話" in line.text or bool(is_in_charge)
         return role not in self.seen or role not in (LineRole.PLACE, LineRole.OBSERVERS)
 
@@ -300,7 +322,7 @@ class _Outline:
                 self._enter_speech(at + 1)
 
     def _speaks(self, at: int) -> bool:
-        """Whether a speaker's label stands before a sentence, on its line or on the next."""
+        """Return whether line `at` has a speaker label followed by a sentence, on the same line or the next."""
         text = self.lines[at].text
         following = self.lines[at + 1].text if at + 1 < len(self.lines) else ""
         is_answered = is_prose(following) and not following.startswith(("※", "（", "("))
@@ -316,7 +338,7 @@ class _Outline:
         return is_answered and not is_presenter and not (after and after.standing != "other")
 
     def _is_detail(self, at: int) -> bool:
-        """Whether the line is a bullet under a numbered item of the agenda."""
+        """Return whether line `at` is a bullet point under a numbered agenda item."""
         text = self.lines[at].text
         if not text.startswith(BULLETS) or is_prose(text) or self._is_turn(text):
             return False
@@ -328,7 +350,10 @@ class _Outline:
         return next((item for item in items if agenda.marker_of(item.value) or agenda.block_of(item.value)), None)
 
     def _subtitled(self, at: int) -> MinutesLine | None:
-        """Return the item whose subtitle the line may be. In a list without numbers, only its look suggests that."""
+        """Return the line of the agenda item that line `at` may be a subtitle of, or None.
+
+        In an unnumbered list, only indentation or styling can suggest a subtitle.
+        """
         text = self.lines[at].text
         above = self.lines[at - 1]
         item = self._numbered_above(at)
@@ -343,7 +368,10 @@ class _Outline:
         return item if agenda.is_set_off(text) or agenda.fits_list(text, last, is_next_heading=False) else None
 
     def _read_subtitle(self, at: int, item: MinutesLine) -> None:
-        """Several such lines in a row, or one level with the last item, are rather items. Either way it asks."""
+        """Classify line `at` as a subtitle of `item` or as a new agenda item, and add a question either way.
+
+        Several such lines in a row, or one with the same indentation as the last item, are taken as items.
+        """
         line = self.lines[at]
         below = self.lines[min(at + 1, len(self.lines) - 1)]
         number = agenda.marker_of(item.value)
@@ -361,7 +389,9 @@ class _Outline:
         self.doubts.append(ImportIssue(line.number, line.text, question, Severity.OPEN, (LineRole.LEFT_OUT,)))
 
     def _continues(self, at: int, line: MinutesLine) -> bool:
-        """Whether the line looks like what its section holds."""
+        """Assign the line to the current section if it looks like that section's content, and return
+        whether it does.
+        """
         text, section = line.text, self.section
         above = self.lines[at - 1]
         last = above.value if at and above.role not in (LineRole.HEADING, LineRole.LEFT_OUT) else ""
@@ -414,7 +444,7 @@ class _Outline:
         return turn is not None and turn.standing == "known" and not agenda.is_tail(text)
 
     def _recognizes(self, at: int, line: MinutesLine) -> bool:
-        """Whether the line says by itself what it is."""
+        """Try to assign the line a role from its text alone, without a heading, and return whether that succeeded."""
         text, unnamed = line.text, set(LineRole) - self.seen - self.named.keys()
         if self.speech:
             return False
@@ -487,7 +517,7 @@ class _Outline:
     def _leave_open(self, line: MinutesLine, question: str = "どの項目の内容か分かりません。取り込みません。") -> None:
         self.doubts.append(ImportIssue(line.number, line.text, question, Severity.OPEN, (LineRole.SUMMARY,)))
         marker = agenda.marker_of(line.text)
-        if marker and self.outline and marker.follows(self.outline):  # a heading that is not known
+        if marker and self.outline and marker.follows(self.outline):  # An unrecognized heading.
             self.outline, self.section = marker, None
         elif self.section not in (LineRole.ITEM, LineRole.UTTERANCE):
             self.section = None

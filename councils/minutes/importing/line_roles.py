@@ -1,4 +1,4 @@
-"""The role of each line of minutes, and the clerk's answers, which overrule the reader."""
+"""The roles of lines in imported minutes, and the user's answers that override the parser."""
 
 from dataclasses import dataclass, field
 from typing import Any, Self
@@ -7,7 +7,7 @@ from django.db import models
 
 
 class LineRole(models.TextChoices):
-    """行の扱い. Only its role decides where a line's text is stored."""
+    """The role of a line in imported minutes (行の扱い), which alone decides where its text is stored."""
 
     TITLE = "title", "標題"
     DATE = "date", "日時"
@@ -32,7 +32,7 @@ SPEECH = (LineRole.SPEAKER, LineRole.UTTERANCE, LineRole.SUMMARY)
 
 
 class Value(models.TextChoices):
-    """What can be typed in place of the file's value; the page and `--set` name it by its label."""
+    """The values of imported minutes that the user can override. The page and `--set` refer to each by its label."""
 
     TITLE = "title", "標題"
     BODY = "body", "審議体"
@@ -49,7 +49,10 @@ class Value(models.TextChoices):
 
 @dataclass
 class MinutesLine:
-    """A line that is not blank. `value`: its text without the heading; `stored`: what became of it, for the page."""
+    """A non-blank line of imported minutes, with its role.
+
+    `value` is its text without the heading. `stored` describes, for the review page, what the line was imported as.
+    """
 
     number: int
     text: str
@@ -62,9 +65,10 @@ class MinutesLine:
 
 @dataclass
 class Answers:
-    """`roles` and `texts` by the number of the line, `values` by `Value`.
+    """The user's corrections and answers for a minutes import.
 
-    `accepted` names the questions whose proposal stands: by key, by line, by column, or "all".
+    `roles` and `texts` are keyed by line number, and `values` by `Value`. `accepted` identifies the questions whose
+    suggestion was accepted: by key, line, column, or "all".
     """
 
     roles: dict[int, LineRole] = field(default_factory=dict)
@@ -73,12 +77,12 @@ class Answers:
     accepted: set[str] = field(default_factory=set)
 
     def as_json(self) -> dict[str, Any]:
-        """For a session."""
+        """Return the answers as a JSON-serializable dict, for storing in the session."""
         return vars(self) | {"accepted": sorted(self.accepted)}
 
     @classmethod
     def from_json(cls, kept: dict[str, Any]) -> Self:
-        """The reverse of `as_json`; an empty dictionary is no answers."""
+        """Build Answers from the output of `as_json`; an empty dict gives no answers."""
         return cls(
             {int(number): LineRole(role) for number, role in kept.get("roles", {}).items()},
             {int(number): text for number, text in kept.get("texts", {}).items()},
@@ -88,6 +92,9 @@ class Answers:
 
     @property
     def corrections(self) -> str:
-        """What differs from the file, for the audit trail; the old text stays in the stored file alone."""
+        """A summary for the audit trail of which values, and how many lines, the user changed from the file.
+
+        The original text is kept only in the stored file.
+        """
         lines = len(self.roles.keys() | self.texts.keys())
         return "、".join([*(Value(name).label for name in self.values), *([f"{lines}行"] if lines else [])])

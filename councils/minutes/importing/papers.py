@@ -1,4 +1,4 @@
-"""The papers (資料) behind the utterances, found by the titles of their items."""
+"""Finds the meeting papers (資料) appended after the utterances of imported minutes, by their items' titles."""
 
 import re
 
@@ -10,16 +10,19 @@ _STAMP = re.compile(r"[【(\[]?資料(\d+)(?:[-‐−ー](\d+))?[】)\]]?")
 _CLOSING = re.compile(
     r"[(―-]?(?:以上|了)[)―。-]?|(?:会議録|議事録)?署名.{0,20}|上記.*(?:相違ない|署名).*|.*相違ない.*署名.*|[【(]?お?問い?合わ?せ先?.{0,40}"
 )
-_ABOVE = 4  # lines above its title that a paper's date may stand
+_ABOVE = 4  # How many lines above its title a paper's date may be.
 
 
 def is_closing(line: str) -> bool:
-    """以上, a signature or an address for questions."""
+    """Return whether the line ends the minutes: "end" (以上), a signature or contact details."""
     return bool(_CLOSING.fullmatch(fold(line)))
 
 
 def first_paper_line(lines: list[str], items: list[ParsedAgendaItem], *, after: int) -> int:
-    """Where the utterances end: at the first date, stamp, paper's title or signature behind the last speaker."""
+    """Return the index of the line at which the utterances end, or `len(lines)`.
+
+    That is the first date, paper number, paper title or closing line after the index `after`.
+    """
     titles = {fold(item.title) for item in items if item.papers}
     for at in range(after + 1, len(lines)):
         before, line = lines[at - 1], fold(lines[at])
@@ -28,7 +31,7 @@ def first_paper_line(lines: list[str], items: list[ParsedAgendaItem], *, after: 
             continue
         if _CLOSING.fullmatch(line) or {line, line + following} & titles:
             return at
-        # In a summary a date or a paper's number also stands by itself; another item then follows.
+        # A summary can also have a date or paper number on its own line, but then another item follows.
         if (_DATE_LINE.fullmatch(line) or _STAMP.fullmatch(line)) and not _goes_on(lines[at - 1 :], items):
             return at
     return len(lines)
@@ -42,9 +45,12 @@ def _goes_on(lines: list[str], items: list[ParsedAgendaItem]) -> bool:
 
 
 def read_papers(lines: Lines, items: list[ParsedAgendaItem], doubts: list[ImportIssue]) -> list[PaperText]:
-    """Date and senders stand above a paper's title, its stamp anywhere."""
+    """Split the lines after the utterances into meeting papers, finding each by its agenda item's title.
+
+    A paper's date and senders precede its title; its number stamp may be anywhere.
+    """
     keys = [fold(line) for _, line in lines]
-    titles: dict[int, tuple[int, ParsedAgendaItem]] = {}  # where a title stands → where the body begins, and the item
+    titles: dict[int, tuple[int, ParsedAgendaItem]] = {}  # index of the title → (index where the body begins, item)
     for item in items:
         found = _title_at(keys, fold(item.title), titles)
         if found is not None:
@@ -80,7 +86,9 @@ def read_papers(lines: Lines, items: list[ParsedAgendaItem], doubts: list[Import
 def _number(
     item: ParsedAgendaItem, items: list[ParsedAgendaItem], keys: list[str], line: int, doubts: list[ImportIssue]
 ) -> None:
-    """A text is stored under a 資料番号: where the agenda has none, that of its stamp, else the next free one."""
+    """Assign a paper number (資料番号) to an agenda item that has none: the number on its paper, or the
+    next free one.
+    """
     if item.papers:
         return
     used = {paper for other in items for paper in other.papers}
@@ -96,7 +104,7 @@ def _is_stamp_of(key: str, item: ParsedAgendaItem) -> bool:
 
 
 def _title_at(keys: list[str], title: str, taken: dict[int, tuple[int, ParsedAgendaItem]]) -> tuple[int, int] | None:
-    """Where the title stands (on one line, or two), and the line after it."""
+    """Return the index at which `title` starts in `keys` and the index after it, or None. It may span two lines."""
     for at, key in enumerate(keys):
         if at not in taken and title.startswith(key):
             for end in (at + 1, at + 2):

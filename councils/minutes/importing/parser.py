@@ -1,7 +1,6 @@
-"""The values of minutes (会議要録) from the roles of their lines, and from what the clerk typed in their place.
+"""Extracts the values of minutes (会議要録) from their classified lines and the user's corrections.
 
-Text is never dropped: what is not stored, or is stored on an uncertain reading, is quoted in an `ImportIssue` with its
-line.
+Text is never dropped silently: anything not stored, or stored on a guess, is quoted in an `ImportIssue` with its line.
 """
 
 import re
@@ -28,7 +27,10 @@ _NOT_CLOSED = re.compile(r"[□☐](?:一部|全部)?非公開|非公開\w*理�
 
 
 def read_minutes(source: MinutesSource, answers: Answers | None = None) -> MinutesText:
-    """Raises DomainError for a file that has nothing of minutes; whatever else is missing is asked for."""
+    """Parse the source lines into a MinutesText, applying the user's `answers`.
+
+    Raises DomainError if nothing in the file looks like minutes. Anything else that is missing becomes a question.
+    """
     answers = answers or Answers()
     doubts = list(source.doubts)
     corrected = [(number, answers.texts.get(number, text)) for number, text in source.lines]
@@ -85,7 +87,10 @@ def read_minutes(source: MinutesSource, answers: Answers | None = None) -> Minut
 
 
 def _check(line: MinutesLine, doubts: list[ImportIssue], *, is_corrected: bool) -> None:
-    """Normalises a line that is stored, and asks about one that is implausible. What is said keeps its footnotes."""
+    """Normalize a line that will be imported, and add a question to `doubts` if its text looks implausible.
+
+    Speech keeps its footnote marks.
+    """
     kind = ValueKind.ITEMS if line.role in (*PEOPLE, LineRole.TITLE, LineRole.DATE, LineRole.PLACE) else ValueKind.TEXT
     if kind is ValueKind.ITEMS and (usual := normalised(line.value, kind)) != line.value:
         doubts.append(ImportIssue(line.number, line.text, "注の記号を除きました。"))
@@ -95,19 +100,19 @@ def _check(line: MinutesLine, doubts: list[ImportIssue], *, is_corrected: bool) 
 
 
 def with_columns(doubts: list[ImportIssue], lines: list[MinutesLine]) -> list[ImportIssue]:
-    """In the order of the file, and each without a column under the role of its line."""
+    """Return the import issues sorted by line, with each empty `column` set to the label of its line's role."""
     labels = {line.number: line.role.label for line in lines}
     named = (doubt if doubt.column else replace(doubt, column=labels.get(doubt.line, "")) for doubt in doubts)
     return sorted(named, key=lambda doubt: doubt.line)
 
 
 def _values(parts: dict[LineRole, list[MinutesLine]], doubts: list[ImportIssue]) -> dict[str, str]:
-    """Those that are one text."""
+    """Return the minutes' single-text values: title, date, place, observers and reason for a closed session."""
 
     def joined(role: LineRole, joint: str = " ") -> str:
         return joint.join(line.value for line in parts[role]).replace("\t", " ").strip()
 
-    # 「会議録」 may stand above the name of the meeting.
+    # The word "minutes" (会議録) may be on a line above the meeting's name.
     parts[LineRole.TITLE].sort(key=lambda line: title_of(line.value).parts == {"kind"})
     title, place, observers = joined(LineRole.TITLE), joined(LineRole.PLACE), joined(LineRole.OBSERVERS)
     when, *behind = _PLACE_BEHIND.split(joined(LineRole.DATE), maxsplit=1)
@@ -117,7 +122,7 @@ def _values(parts: dict[LineRole, list[MinutesLine]], doubts: list[ImportIssue])
     if not when and has_day(title) and (dated := re.search(r"(?:令和|平成|昭和|\d{4}年)[^度]*?月.*?日", title)):
         when = dated[0]
     return {
-        Value.TITLE: title.removesuffix("（案）"),  # Minutes print this mark until they are settled.
+        Value.TITLE: title.removesuffix("（案）"),  # Minutes carry this "draft" mark until they are finalized.
         Value.DATE: when,
         Value.PLACE: place,
         Value.OBSERVERS: observers,
@@ -133,13 +138,16 @@ def _number(typed: dict[str, str], name: Value, read: int | None) -> int | None:
 
 
 def _closed_ground(openness: list[MinutesLine], observers: list[MinutesLine], doubts: list[ImportIssue]) -> str:
-    """A meeting that was closed, even in part, comes in as closed: its minutes must not be published by accident."""
+    """Return the file's text saying that the meeting was closed to the public, or "" if it was public.
+
+    A partly closed meeting is imported as closed, so that its minutes are not published by accident.
+    """
     column = Value.CLOSED_GROUND.label
     for lines in (openness, observers):
         words = " ".join(line.value for line in lines).replace("\t", " ")
         chosen = _NOT_CLOSED.sub("", fold(words))
         if "非公開" in chosen or (lines is openness and re.fullmatch("(?:.*:)?(?:不可|否)", chosen)):
-            # 「公開・非公開」 with a circle drawn round one of them, which a file's text does not show.
+            # 「公開・非公開」 with one option circled, which the extracted text does not show.
             weight = Severity.RISKY if re.search("(?<![非部])公開[・/](?:一部)?非公開", chosen) else Severity.NOTE
             question = "非公開の会議として取り込みます。会議要録は公開できません。"
             doubts.append(ImportIssue(lines[0].number, words, question, weight, column=column))

@@ -1,4 +1,4 @@
-"""会議要録の取込みの下見: what a file says beside what is here already, and what stands against taking it over."""
+"""Previews a minutes import: matches the file against existing data, and lists what prevents the import."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -33,7 +33,7 @@ from registry.records.sheets.kinds import KINDS
 
 
 class UnknownBody(DomainError):
-    """登録のない審議体."""
+    """Raised when imported minutes belong to a council body (審議体) that is not registered."""
 
     def __init__(self, name: str) -> None:
         super().__init__(
@@ -43,16 +43,16 @@ class UnknownBody(DomainError):
 
 @dataclass
 class Plan:
-    """取込みの下見.
+    """The preview of a minutes import: the parsed file and its matches in the database.
 
-    in_file    the text of each line before any correction
-    members    (name as printed, the seat in the roster or None) of those present, then of those absent
-    proposals  by 諮問番号: the file here that the council decided on that day under that number
-    papers     by 資料番号: the paper of that file
-    refusals   what is seen to stand against it without trying; `services.importing.refusals_of` has everything
-    matched    doubts about how the file was matched with what is registered
+    in_file          the text of each line before any correction
+    present, absent  (name as printed, its appointment in the roster or None) for each member
+    proposals        by consultation number (諮問番号): the existing proposal that the item is about
+    papers           by paper number (資料番号): that proposal's paper
+    refusals         the errors found without a trial import; `services.importing.refusals_of` finds them all
+    matched          the issues raised while matching the file with existing data
 
-    Until the day and the body are known, nothing is matched.
+    Nothing is matched until the date and the body are known.
     """
 
     text: MinutesText
@@ -72,12 +72,12 @@ class Plan:
 
     @property
     def unknown(self) -> list[Name]:
-        """Members whom the roster does not have."""
+        """The names in the file that match no member of the roster."""
         return [name for name, seat in [*self.present, *self.absent] if seat is None]
 
     @cached_property
     def doubts(self) -> list[ImportIssue]:
-        """The notes and the questions that are not answered, in the order of the file."""
+        """The import's notes and unanswered questions, in file order."""
         found = with_columns([*self.text.doubts, *self.findings.doubts, *self.matched], self.text.lines)
         return [
             doubt
@@ -87,12 +87,15 @@ class Plan:
         ]
 
     def questions(self, least: Severity = Severity.OPEN) -> list[ImportIssue]:
-        """The doubts that wait for an answer."""
+        """Return the unanswered import issues whose severity is `least` or higher."""
         return [doubt for doubt in self.doubts if doubt.weight >= least]
 
 
 def plan_of(content: bytes, answers: Answers | None = None) -> Plan:
-    """Read the file and lay it beside what is here. Raises UnreadableFileError, DomainError, UnknownBody."""
+    """Parse a minutes file and match it against existing data, without saving anything.
+
+    Raises UnreadableFileError, DomainError, UnknownBody.
+    """
     if len(content) > LIMIT:
         raise UnreadableFileError(f"ファイルが{LIMIT // MEGABYTE}MBを超えています。画像などを除いてください。")
     source = read_source(content)
@@ -123,7 +126,10 @@ def plan_of(content: bytes, answers: Answers | None = None) -> Plan:
 
 
 def _body(plan: Plan) -> Body | None:
-    """In 「…会議録」, 会議 may or may not be the end of the body's name."""
+    """Return the council body named in the minutes' title, or add a question and return a guess or None.
+
+    In 「…会議録」, 会議 may or may not be part of the body's name. Raises UnknownBody if no body is registered.
+    """
     name, bodies = plan.text.body, list(Body.objects.all())
     if not bodies:
         raise UnknownBody(name or plan.text.title)
@@ -141,7 +147,10 @@ def _body(plan: Plan) -> Body | None:
 
 
 def _find_term(plan: Plan, body: Body, day: date) -> None:
-    """The term of the title; without one, that of the day where the body counts by terms."""
+    """Set the plan's term of office and numbering series, or add an error.
+
+    Uses the term in the title or, if the body numbers by term, the term that includes `day`.
+    """
     text, rule = plan.text, rule_of(body, day)
     terms = list(body.terms.all())
     if text.term:
@@ -164,7 +173,7 @@ def _find_term(plan: Plan, body: Body, day: date) -> None:
 
 
 def _find_members(plan: Plan, body: Body, day: date) -> None:
-    """Each name's seat on the day of the meeting."""
+    """Match each attendee and absentee to an appointment on the meeting's date, and store the result in `plan`."""
     roster = roster_of(body, day, plan.term) if plan.series else []
     for seat in roster:
         seat.member = seat.member.named_on(day)
@@ -190,7 +199,10 @@ def _find_members(plan: Plan, body: Body, day: date) -> None:
 
 
 def _seats_of(name: Name, roster: list[Appointment], plan: Plan) -> list[Appointment]:
-    """Either side may have surname and given name in one word, and the other the surname alone."""
+    """Return the appointments in `roster` that match the name.
+
+    Also matches when one side has the surname and given name as one word, and the other only the surname.
+    """
     if seats := seats_named(roster, name.surname, name.given_name, name.distinction):
         return seats
     for seat in roster:
@@ -206,7 +218,10 @@ def _seats_of(name: Name, roster: list[Appointment], plan: Plan) -> list[Appoint
 
 
 def _proposals(text: MinutesText) -> dict[int, Proposal]:
-    """The files that carry this day and number already, else those with the item's very title."""
+    """Return a dict from consultation number to the existing proposal that the agenda item is about.
+
+    Matches by the meeting date and number on a record, or else by exact title.
+    """
     carrying: dict[int, int] = {}
     for kind in KINDS.values():
         records = kind.model.objects.filter(council_date__start=text.held_on)
@@ -224,7 +239,11 @@ def _proposals(text: MinutesText) -> dict[int, Proposal]:
 
 
 def _decided_elsewhere(proposal: Proposal) -> bool:
-    """A file that another 諮問 was about, or whose record has its number: the title alone makes it not this one."""
+    """Return whether the proposal already belongs to a consultation (諮問), or a record of it has a consultation
+    number.
+
+    A matching title alone is then not enough to link it.
+    """
     if Consultation.objects.filter(proposal=proposal).exists():
         return True
     return any(record.consultation_number for record in proposal.records())

@@ -1,4 +1,4 @@
-"""What the review page shows of a plan: a page of lines, the questions that are alike, and the values."""
+"""Prepares a minutes import for its review page: a page of lines, grouped questions, and the values."""
 
 from collections import Counter
 from collections.abc import Mapping
@@ -10,13 +10,16 @@ from councils.minutes.importing.line_roles import LineRole, MinutesLine, Value
 from councils.minutes.importing.preview import Plan
 
 PER_PAGE = 100
-# Each fate's look and name.
+# The display style and label for each import status of a line.
 FATES = {"in": "取込み", "head": "見出し", "out": "除外", "open": "未処理"}
 
 
 @dataclass
 class ReviewLine:
-    """A line with its fate. `in_file`: its text before the clerk corrected it; `role`: what its field shows."""
+    """A line on the import review page, with its import status (`fate`).
+
+    `in_file` is its text before the user's correction, and `role` is the value that its role field shows.
+    """
 
     line: MinutesLine
     fate: str
@@ -25,40 +28,40 @@ class ReviewLine:
 
     @property
     def options(self) -> list[tuple[str, str, bool]]:
-        """For the tag `options`."""
+        """The line's role choices as (value, label, selected), for the `options` template tag."""
         return [(role.value, role.label, role == self.role) for role in LineRole]
 
     @property
     def stored(self) -> str:
-        """What is stored of it, where that is not the whole line."""
+        """What is imported from the line, or "" if that is the whole line or nothing."""
         line = self.line
         return line.stored or (line.value if line.value != line.text and self.fate != "out" else "")
 
 
 @dataclass
 class Alike:
-    """Doubts with one question, which are answered together."""
+    """A group of import issues with the same question, which are answered together."""
 
     doubts: list[ImportIssue]
 
     @property
     def first(self) -> ImportIssue:
-        """It stands for all."""
+        """The first issue, which represents the group."""
         return self.doubts[0]
 
     @property
     def may_accept(self) -> bool:
-        """Whether there is a proposal."""
+        """Whether the question has a suggested answer that the user can accept."""
         return self.first.weight != Severity.MISSING
 
     @property
     def value(self) -> str:
-        """The field that answers it, if one does."""
+        """The name of the form field that answers the question, or "" if there is none."""
         return next((value.value for value in Value if value.label == self.first.column), "")
 
 
 def alike(doubts: list[ImportIssue]) -> list[Alike]:
-    """In the order of the first of each."""
+    """Group the import issues by question, in order of first occurrence."""
     groups: dict[str, Alike] = {}
     for doubt in doubts:
         groups.setdefault(doubt.question, Alike([])).doubts.append(doubt)
@@ -66,7 +69,7 @@ def alike(doubts: list[ImportIssue]) -> list[Alike]:
 
 
 def values_of(plan: Plan) -> dict[str, str]:
-    """As they will be stored, by `Value`."""
+    """Return a dict from each `Value` to the text that the import would store."""
     text = plan.text
     return {
         Value.TITLE: text.title,
@@ -84,7 +87,10 @@ def values_of(plan: Plan) -> dict[str, str]:
 
 
 class Sheet:
-    """The page of lines that holds the line `number`, or the next that there is. `sent`: a form that was refused."""
+    """One page of lines on the import review screen: the page with line `number`, or with the next existing line.
+
+    `sent` is the data of a rejected form submission.
+    """
 
     def __init__(self, plan: Plan, number: int, sent: Mapping[str, Any]) -> None:
         lines, asked = plan.text.lines, {doubt.line for doubt in plan.questions()}

@@ -1,4 +1,4 @@
-"""The numbered lines of a file of minutes, whether it is text or a Word document."""
+"""Reads a minutes file, either text or a Word document, into numbered lines."""
 
 import re
 from typing import NamedTuple
@@ -10,7 +10,7 @@ from nerima_core.common.tables.decoding import decode
 from nerima_core.common.text import strip_invisible, without_radicals
 
 MOST_LINES = 20_000
-_WITH_BLANKS = 5  # times as many, counting the blank ones
+_WITH_BLANKS = 5  # The limit including blank lines, as a multiple of MOST_LINES.
 _SAVE_AGAIN = "Word文書（.docx）またはUTF-8のテキスト（.txt）として保存し直してください。"
 _REFUSED = {
     b"\xd0\xcf\x11\xe0": "古い形式のWord文書（.doc）や一太郎の文書、パスワード付きの文書は読めません。",
@@ -21,7 +21,11 @@ _CONTROL = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f]")
 
 
 class MinutesSource(NamedTuple):
-    """`doubts`: about what the file holds beside its lines. `indents`: the width of each line's leading blanks."""
+    """The numbered lines read from a minutes file.
+
+    `doubts` are issues found while reading, such as content outside the lines. `indents` maps a line number to the
+    width of its leading whitespace.
+    """
 
     lines: Lines
     doubts: list[ImportIssue]
@@ -30,7 +34,7 @@ class MinutesSource(NamedTuple):
 
 
 def read_source(content: bytes) -> MinutesSource:
-    """Raises UnreadableFileError."""
+    """Read a Word or text file into numbered lines. Raises UnreadableFileError."""
     if content.startswith(b"PK\x03\x04"):
         from councils.minutes.importing.word import read_word
 
@@ -42,19 +46,22 @@ def read_source(content: bytes) -> MinutesSource:
     try:
         decoded = decode(content)
     except TableError as error:
-        # Its first sentence names the cause; the advice after it is for tables.
+        # Keep only the cause from the error message; the advice after it is for spreadsheets.
         cause = re.sub(r"Excelで.*", "", str(error)).replace("表のファイル", "テキスト")
         raise UnreadableFileError(cause + _SAVE_AGAIN) from error
     return source_of(split_lines(decoded.text), [], decoded.encoding)
 
 
 def split_lines(text: str) -> list[str]:
-    """As an editor counts them: a page break starts no new line."""
+    """Split the text into lines as an editor would: a page break does not start a new line."""
     return re.split("[\n\x85]", strip_invisible(text.replace("\f", " ")))
 
 
 def source_of(texts: list[str], doubts: list[ImportIssue], encoding: str = "") -> MinutesSource:
-    """Numbered from 1, without the blank ones. Raises UnreadableFileError for too many, or one too long."""
+    """Build a MinutesSource from raw lines: number them from 1, clean them and drop the blank ones.
+
+    Raises UnreadableFileError if there are too many lines, or one is too long.
+    """
     lines = []
     indents = {}
     for number, text in enumerate(texts, 1):

@@ -1,4 +1,4 @@
-"""Speakers' labels as minutes print them: （会長）, 【事務局】, ○山田委員, 会長：, or a table's first cell."""
+"""Recognizes speaker labels in minutes: （会長）, 【事務局】, ○山田委員, 会長：, or a table's first cell."""
 
 import re
 from collections.abc import Iterable
@@ -16,7 +16,7 @@ _ROLE = re.compile(
 )
 OFFICIAL = re.compile(r".*(?:長|主査|主事|主幹|主任|参事|理事|補佐|代理|知事|監|官|担当者?|職員|[課室係局部]|センター)")
 _SPACED = re.compile(r"^(\W?\s*)(副\s*会\s*長|会\s+長|副?\s*委\s*員\s*長|委\s+員|副?\s*議\s*長|事\s*務\s*局)")
-_NAMED = re.compile(rf"^(\W?\s*)((?:[一-鿿々]{{1,4}}\s){{1,2}}(?:{MEMBER_ROLES}))(?=[\s：:]|$)")  # 内田 太郎 会長
+_NAMED = re.compile(rf"^(\W?\s*)((?:[一-鿿々]{{1,4}}\s){{1,2}}(?:{MEMBER_ROLES}))(?=[\s：:]|$)")  # e.g. 内田 太郎 会長
 PARTICLE = re.compile(r"が|の|を|に|と|から|より|[はも](?![いうし])")
 _ANY_LABEL = re.compile(r"\W?\s*([^\s：:）)】〕］「。]{1,30})(?:[\s：:）)】〕］]+|$|(?=「))(.*)")
 _LABEL = r"[^\s（）()：:「」、。]{1,30}(?:[（(][^（）()]{1,20}[）)][^\s（）()：:「」、。]{0,6})?"
@@ -35,14 +35,17 @@ _JOINED = re.compile(rf"[{_BULLETS}]\s*([^\s、。ぁ-ん]{{0,10}}?(?:{MEMBER_RO
 _BEHIND = re.compile(
     rf"([{_BULLETS}].+?|.+[。？?！])\s*[（(【]([^（）()【】]{{1,30}}(?:[（(].{{1,2}}[）)]委員)?)[）)】]。?"
 )
-# Numbers of a list, references, and the sentences or stage directions that brackets also hold.
+# Bracketed text that is not a speaker: list numbers, references, sentences and stage directions.
 _NO_LABEL = re.compile(
     r"[\d\W]+|[ア-ンa-zA-Z]|.*\d.*|.*[ぁ-ん]{2}.*|.*[ぁ-ん]|.*[、。?].*|拍手|休憩|再開|挙手|笑|中?略"
 )
 
 
 class Turn(NamedTuple):
-    """A line that may open an utterance. `standing`: known, official (a title that the file does not list), other."""
+    """A line that may start an utterance, split into its speaker label and text.
+
+    `standing` classifies the label: "known", "official" (a job title that the file does not list) or "other".
+    """
 
     label: str
     text: str
@@ -51,20 +54,20 @@ class Turn(NamedTuple):
 
 
 def is_role(label: str) -> bool:
-    """Whether a text, by itself, is the label of a speaker."""
+    """Return whether the text consists only of a recognized speaker label."""
     turn = Speakers().turn_of(label)
     return turn is not None and not turn.text and turn.standing != "other"
 
 
 class Speakers:
-    """Who may speak in one meeting: the usual roles, and those whom its minutes list as present."""
+    """Recognizes the speakers of one meeting: the standard roles, and the people that its minutes list."""
 
     def __init__(self, members: Iterable[Name] = (), officials: Iterable[str] = ()) -> None:
         self.members = {fold(text) for name in members for text in (name.surname, str(name))}
         self.officials = {fold(title) for title in officials}
 
     def turn_of(self, line: str) -> Turn | None:
-        """The label that the line begins with, if it looks like one."""
+        """Split the line into a leading speaker label and text, or return None if it has no plausible label."""
         for spaced in (_SPACED, _NAMED):
             line = spaced.sub(lambda found: found[1] + "".join(found[2].split()), line)
         for style, pattern in _STYLES.items():
@@ -79,7 +82,10 @@ class Speakers:
         return Turn(found[1], found[2], "joined", "official") if found and not PARTICLE.match(found[2]) else None
 
     def turn_behind(self, line: str) -> Turn | None:
-        """「・…できないか。（山田委員）」: a remark that ends with its speaker, and does not begin with one."""
+        """Parse a line whose speaker label is at the end and not the start, or return None.
+
+        Example: 「・…できないか。（山田委員）」.
+        """
         found = _BEHIND.fullmatch(line) if len(line) < 2000 else None
         if found is None or ((first := self.turn_of(line)) and first.standing != "other"):
             return None
@@ -88,23 +94,26 @@ class Speakers:
         return Turn(label, found[1], "behind", "known") if is_member or self._standing(label) == "known" else None
 
     def split(self, line: str) -> tuple[str, str]:
-        """Label and words of a line that is known to open an utterance, whatever the label is; empty for none."""
+        """Split a line known to start an utterance into (speaker label, text).
+
+        Any label is accepted; it is "" if none is found.
+        """
         if turn := self.turn_behind(line) or self.turn_of(line):
             return turn.label, turn.text
         found = _ANY_LABEL.fullmatch(line)
         return (found[1], found[2]) if found else ("", line)
 
     def names_a_member(self, label: str) -> bool:
-        """Whether the label has a member's name in it."""
+        """Return whether the speaker label contains a council member's name."""
         key = fold(label)
         bare = re.sub(MEMBER_ROLES, "", key)
         names = {bare, bare.strip("()"), bare.partition("(")[0]} - {""}
-        # 鈴木委員 for 鈴木一郎, whom the list prints without a blank.
+        # Match 鈴木委員 to 鈴木一郎, whose name is listed without a space.
         is_short = bare != key and any(member.startswith(tuple(names)) for member in self.members)
         return (is_short or bool(names & self.members)) and key not in self.officials
 
     def knows(self, label: str) -> bool:
-        """Say whether the label is a usual role or names somebody who is listed."""
+        """Return whether the speaker label is a standard role or names a listed attendee."""
         return self._standing(label) == "known"
 
     def _standing(self, label: str) -> str:

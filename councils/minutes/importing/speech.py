@@ -1,6 +1,6 @@
-"""Proposes the roles within the record of what was said: speakers, their words, summaries, and items' titles.
+"""Classifies the lines in the record of speech as speakers, speech, summaries or agenda item titles.
 
-Wherever a line could belong to another speaker than the one who gets it, or to nobody, there is a question.
+A question is raised wherever a line could belong to a different speaker, or to nobody.
 """
 
 import re
@@ -27,10 +27,10 @@ UNLISTED = "出席者にない発言者です。"
 UNLISTED_TITLE = "出席者にない職名または氏名です。"
 _LABEL_WIDTH = 15
 _MARKED = ("bracket", "tab", "bullet", "colon", "joined")
-_DIRECTION = re.compile(r"[（(＜<〔【《].*[）)＞>〕】》]")  # （異議なし）
-# What may be somebody else's: an answer, a point of a list, a label that is not known (（すずき）, 業者1：).
+_DIRECTION = re.compile(r"[（(＜<〔【《].*[）)＞>〕】》]")  # A stage direction, such as "no objection" （異議なし）.
+# Text that may be another speaker's: an answer, a bullet point, or an unknown label (（すずき）, 業者1：).
 _FOREIGN = re.compile(r"[→⇒➡○〇◯◎●■□◆◇]|[（(【〔［][^\d\W][^（()）]{1,30}[）)】〕］].|[^\d\W][^\s。、]{0,15}\s*[：:\t]")
-# The writer's own words, which no speaker would say.
+# Narration by the minute-taker, which no speaker would say.
 _NARRATION = re.compile(
     r"(?:.{0,30}(?:審議|採決|協議)の(?:結果|うえ|上).*(?:した|れた|なった|承認|了承)"
     r"|.{0,60}(?:から|より|が).{0,60}(?:説明|報告)(?:した|があった|を行った|された|がなされた)"
@@ -39,9 +39,9 @@ _NARRATION = re.compile(
 
 
 class SpeechReader:
-    """Takes the lines from `start` in their order. `items`: the agenda, as far as it is known.
+    """Assigns roles to the lines of the record of speech, in order, beginning at `start`.
 
-    A transcript has no summaries, no papers and no other items than those of the meeting.
+    `items` is the agenda as known so far. A transcript has no summaries, no papers, and only the meeting's own items.
     """
 
     def __init__(
@@ -61,21 +61,21 @@ class SpeechReader:
         styles = styles or Counter(turn.style for turn in self.turns.values() if _is_sure(turn))
         self.usual = styles.most_common(1)[0][0] if styles else "bracket" if is_transcript else ""
         self.last_speaker, self.end = self._last_speaker_and_end(start)
-        # A summary's sentence without a full stop is not cut off if a speaker or an item follows.
+        # A line without a full stop does not count as wrapped if a speaker or an item follows it.
         texts = ["" if self._is_boundary(at + 1) else lines[at].value for at in range(start, self.end)]
         self.wrapped = is_wrapped(texts)
-        self.current: LineRole | None = None  # SPEAKER or SUMMARY while its text goes on
+        self.current: LineRole | None = None  # SPEAKER or SUMMARY while its text continues.
         self.speaker = ""
         self.has_begun = self.mid_sentence = self.has_bulleted_items = False
         self.is_under_block = bool(start and agenda.block_of(lines[start - 1].value))
         self.asked: set[str] = set()
         is_reached = len(items) == 1 and lines[start - 1].role == LineRole.ITEM
-        self.waiting = [] if is_reached else list(items)  # listed, and not reached yet
+        self.waiting = [] if is_reached else list(items)  # Items listed in the agenda but not reached yet.
         listed = (
             agenda.marker_of(line.value) for line in lines[:start] if line.role in (LineRole.ITEM, LineRole.HEADING)
         )
-        self.markers = {marker.style: marker for marker in listed if marker}  # the last of each style
-        self.point: agenda.Marker | None = None  # of a list within the present text
+        self.markers = {marker.style: marker for marker in listed if marker}  # The last list number of each style.
+        self.point: agenda.Marker | None = None  # The last number of a list within the current text.
 
     def _last_speaker_and_end(self, start: int) -> tuple[int, int]:
         sure = [at for at, turn in self.turns.items() if turn.style == self.usual and turn.standing != "other"]
@@ -86,13 +86,14 @@ class SpeechReader:
             return last, len(self.lines)
         texts = [line.value for line in self.lines]
         end = first_paper_line(texts, self.items, after=last)
-        # An official who is not listed may still speak after an item's title; in a paper a title stands alone.
+        # An unlisted official may still speak after an item's title; in a paper, a job title would be alone on its
+        # line.
         if spoken := [at for at in sure if at > end and self.turns[at].text.endswith("。")]:
             return spoken[-1], first_paper_line(texts, self.items, after=spoken[-1])
         return last, end
 
     def _is_boundary(self, at: int) -> bool:
-        """Whether a speaker, an item or a heading stands there, or nothing."""
+        """Return whether line `at` starts a new speaker, agenda item or heading, or is past the end of the speech."""
         if at >= self.end:
             return True
         turn, text = self.turns.get(at), self.lines[at].value
@@ -104,7 +105,7 @@ class SpeechReader:
         return agenda.item_named(text, self.items, exactly=self.is_transcript)
 
     def read(self, at: int) -> None:
-        """Give the line its role."""
+        """Assign a role to the line at index `at`."""
         line = self.lines[at]
         if signed := self._signed(at):
             named = MEMBER_NAMED if self.speakers.names_a_member(signed.label) else ""
@@ -113,7 +114,7 @@ class SpeechReader:
             )
             line.role = LineRole.SPEAKER
             self.follow(at)
-            self.current = None  # what follows the name is no longer that speaker's
+            self.current = None  # Text after a trailing name no longer belongs to that speaker.
             return
         turn = self.turns.get(at) if line.value == line.text else self.speakers.turn_of(line.value)
         is_known = turn is not None and turn.standing == "known"
@@ -129,7 +130,7 @@ class SpeechReader:
         return None if turn is None or agenda.is_heading_of_item(agenda.without_marker(turn.text)) else turn
 
     def follow(self, at: int) -> None:
-        """Go on from the role that the line has."""
+        """Update the reader's state from the role already assigned to line `at`."""
         line = self.lines[at]
         marker = agenda.marker_of(line.value)
         self.is_under_block = line.role == LineRole.ITEM and bool(agenda.block_of(line.value))
@@ -166,7 +167,7 @@ class SpeechReader:
         return None
 
     def _follows(self, line: MinutesLine) -> bool:
-        """Whether its number is the next of the agenda, and not of a list within an utterance."""
+        """Return whether the line's number continues the agenda's numbering, rather than a list within an utterance."""
         marker = agenda.marker_of(line.value)
         if marker is None or (self.point and marker.follows(self.point)):
             return False
@@ -195,7 +196,10 @@ class SpeechReader:
         return self._new_item(at, line, marker, stands_apart=stands_apart)
 
     def _is_subtitle(self, at: int) -> bool:
-        """Whether it is set under the item's heading as one, or was left out of the agenda already."""
+        """Return whether line `at` is a subtitle of the agenda item above it.
+
+        It must be indented under the item's title, or repeat a line already left out of the agenda.
+        """
         line = self.lines[at]
         above = self.lines[at - 1]
         if not agenda.may_be_subtitle(line.value, above.value):
@@ -226,7 +230,7 @@ class SpeechReader:
         return LineRole.ITEM
 
     def _opens(self, at: int, line: MinutesLine, turn: Turn) -> bool:
-        """Whether the label opens an utterance; says so in a doubt unless that is certain."""
+        """Return whether the line's speaker label starts a new utterance, and add an issue if that is uncertain."""
         is_usual = turn.style == self.usual
         is_tight = bool(turn.text) and not line.value.removesuffix(turn.text)[-1:].isspace()
         reads_on = is_tight and PARTICLE.match(turn.text)
@@ -306,7 +310,9 @@ def _is_sure(turn: Turn) -> bool:
 
 
 def _is_heading(text: str) -> bool:
-    """開会, or 議事 or 質疑応答 with nothing behind it."""
+    """Return whether the text is a procedural line such as the opening (開会), or a bare heading such as 議事 or
+    質疑応答.
+    """
     heading = heading_of(text)
     is_bare = heading is not None and (not heading.rest or heading.words.startswith("発言者"))
     return bool(ceremony_of(text) or (heading and is_bare and heading.role in (LineRole.ITEM, LineRole.UTTERANCE)))

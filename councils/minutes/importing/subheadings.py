@@ -1,4 +1,4 @@
-"""Finds what reads like a new member's name but may be none: a sub-heading, a title or a piece of a sentence."""
+"""Finds text parsed as a new member's name that may be a sub-heading, a job title or part of a sentence."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -14,20 +14,20 @@ _WAYS = re.compile(
     r"|オンライン|リモート|ウェブ(?!スター)|\b(?:web|online|zoom|teams|webex)\b",
     re.IGNORECASE,
 )
-# A particle behind a kanji (例示と試験, but not 井の口), a leading particle, or a title that is no known role.
+# A particle after a kanji (例示と試験, but not 井の口), a leading particle, or a title that is not a known role.
 _NOT_ONLY_A_NAME = re.compile(
     r"(?<=[一-鿿々])(?:[とはがもをやら]|(?<=..)の|ほか|など|より|から)(?:$|[一-鿿])|^[のとはがもを][一-鿿]{2}"
     r"|^(?:[副各両他等全計仮]|ほか|ら|など)$|[各両副]$|以[上下]|全員|代[理行]|職務|顧問|参与|[理監幹]事|書記|臨時|名誉"
     r"|公募|推薦|[新再前後]任|退[席任]|遅[参刻]|早退|途中|欠員"
 )
-# Bullets are left out: ◎ and ○ mark the chair among plain names.
+# Bullets are excluded, because ◎ and ○ mark the chair among plain names.
 _MARK = re.compile(r"[（(]?(?:\d{1,2}|[ア-ン])[）).．\s]|[⑴-⒇①-⑳Ⅰ-Ⅻ]")
 
 
 def subheadings(names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[int, str]) -> Iterator[ImportIssue]:
-    """Ask about each of one group's `names` that the roster lacks and that looks like no name.
+    """Yield a question for each name in `names` that is not on the roster and does not look like a name.
 
-    `texts` are the lines by number. A name that the clerk typed has no line, and is taken as it is.
+    `texts` maps line numbers to their text. A name entered by the user has no line, and is accepted as it is.
     """
     lines = [name.line for name in names]
     for name in names:
@@ -37,7 +37,7 @@ def subheadings(names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[i
         below = next((texts[line] for line in lines if line > name.line), "")
         if _is_no_name(name) or (is_alone and _heads(texts[name.line], below)):
             question = f"「{name}」は、名簿になく、見出しか番号のようです。委員の氏名であれば、このまま取り込みます。"
-            others = (LineRole.HEADING,) if is_alone else ()  # A line with other names is no heading as a whole.
+            others = (LineRole.HEADING,) if is_alone else ()  # A line with other names on it cannot be a heading.
             yield ImportIssue(name.line, str(name), question, Severity.RISKY, others, Value.ATTENDEES.label)
         elif _NOT_ONLY_A_NAME.search(name.surname) or _is_title(name.given_name):
             question = f"「{name}」は、名簿になく、氏名以外の語を含むようです。氏名であれば、このまま取り込みます。"
@@ -45,18 +45,26 @@ def subheadings(names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[i
 
 
 def _is_title(given_name: str) -> bool:
-    """Say whether a given name is rather a title. One letter such as 等, or kana such as はな, is a usual name."""
+    """Return whether a parsed given name is more likely a job title.
+
+    A single character such as 等, or kana such as はな, counts as a normal name.
+    """
     return len(given_name) > 1 and not re.search("[ぁ-ん]", given_name) and bool(_NOT_ONLY_A_NAME.search(given_name))
 
 
 def _is_no_name(name: Name) -> bool:
-    """Say whether it is a way of taking part, or begins with its line's number: 「①対面」, 「ア 本館」."""
+    """Return whether a parsed name is really a mode of attendance or starts with a list number:
+    「①対面」, 「ア 本館」.
+    """
     words = f"{name.surname} {name.given_name}"
     return bool(_WAYS.search(fold(words)) or _MARK.match(words))
 
 
 def _heads(text: str, below: str) -> bool:
-    """Say whether a marked line stands over unmarked names. In a numbered list of names, each line has a mark."""
+    """Return whether `text` is a numbered sub-heading above the unnumbered names in `below`.
+
+    In a numbered list of names, every line would have a number.
+    """
     if has_label(text) or re.search(MEMBER_ROLES, fold(text)):
         return False
     return bool(below and _MARK.match(text) and not _MARK.match(below))

@@ -1,4 +1,4 @@
-"""When a meeting was held: 平成25年1月17日（木）午前10時から12時05分まで."""
+"""Parses a meeting's date and times from text such as 平成25年1月17日（木）午前10時から12時05分まで."""
 
 import re
 import unicodedata
@@ -24,22 +24,25 @@ def _plain(words: str) -> str:
 
 
 def begins_with_day(words: str) -> bool:
-    """Whether the text is a day with its year, and whatever follows."""
+    """Return whether the text starts with a full date, including the year."""
     return bool(_DAY.match(_plain(words).lstrip("(")))
 
 
 def has_day(words: str) -> bool:
-    """Whether a day with its year stands anywhere in the text."""
+    """Return whether the text contains a full date, including the year."""
     return bool(_DAY.search(_plain(words)))
 
 
 def has_time(words: str) -> bool:
-    """Whether a time of the day stands anywhere in the text."""
+    """Return whether the text contains a time of day."""
     return bool(TIME.search(_plain(words)) and _CLOCK.search(_plain(words)))
 
 
 def read_when(words: str, line: int, doubts: list[ImportIssue]) -> tuple[date | None, time | None, time | None]:
-    """The day, the opening and the close; None, and a doubt, for what cannot be read."""
+    """Parse a meeting's (date, start time, end time) from text.
+
+    A part that cannot be parsed is None, and an issue is added to `doubts`.
+    """
 
     def ask(question: str, weight: Severity) -> None:
         doubts.append(ImportIssue(line, words, question, weight, column=LineRole.DATE.label))
@@ -57,7 +60,7 @@ def read_when(words: str, line: int, doubts: list[ImportIssue]) -> tuple[date | 
     clocks = list(_CLOCK.finditer(days[0].string, days[0].end()))
     times = [_clock(clock) for clock in clocks[:2]]
     starts_at, ends_at = [*times, None, None][:2]
-    # 「午後1時30分から3時05分まで」: the end is said without its half of the day.
+    # In 「午後1時30分から3時05分まで」, the end time omits "p.m.".
     if starts_at and ends_at and ends_at < starts_at and ends_at.hour < _NOON and not clocks[1][1]:
         later = ends_at.replace(hour=ends_at.hour + _NOON)
         ends_at = later if later.hour - starts_at.hour < 9 else ends_at

@@ -1,4 +1,4 @@
-"""The utterances (発言) that the lines give by their roles, each under its item."""
+"""Builds the utterances (発言) from classified lines, and assigns each to its agenda item."""
 
 import re
 from collections.abc import Mapping
@@ -17,7 +17,7 @@ from councils.minutes.importing.headings import ceremony_of
 from councils.minutes.importing.line_roles import SPEECH, LineRole, MinutesLine
 from councils.minutes.importing.speakers import Speakers
 
-# A line of the right column holds some 32 characters; one so much shorter ends its paragraph.
+# A full line of the right column has about 32 characters; a line shorter than this ends its paragraph.
 _SHORT = 27
 _INLINE = re.compile(r"(?<=[。？！])\s*(?=[（(【○◎●])")
 _BULLETS = tuple("・○〇●→⇒")
@@ -29,7 +29,10 @@ def read_utterances(
     speakers: Speakers,
     doubts: list[ImportIssue],
 ) -> list[ParsedUtterance]:
-    """`titles`: the item that a line names, by the line's number; None for a line that ends the one before."""
+    """Combine the classified speech lines into utterances, each under its agenda item.
+
+    `titles` maps a line number to the item that the line names, or to None if it only ends the previous item.
+    """
     said: list[ParsedUtterance] = []
     under: ParsedAgendaItem | None = None
     listed, previous = 0, LineRole.HEADING
@@ -38,7 +41,8 @@ def read_utterances(
             under = titles[line.number]
             if under and under.line == line.number and not said:
                 listed += 1
-                under = under if listed == 1 else None  # the end of a list is no title of what follows
+                # The last entry of an agenda list is not the title of the speech after it.
+                under = under if listed == 1 else None
         elif line.role == LineRole.HEADING and under and under.line and _ends_item(line, said, titles):
             under = None
         elif line.role in SPEECH:
@@ -48,7 +52,10 @@ def read_utterances(
 
 
 def _ends_item(line: MinutesLine, said: list[ParsedUtterance], titles: Mapping[int, ParsedAgendaItem | None]) -> bool:
-    """The close; or a heading between an agenda of one item and the first words."""
+    """Return whether this heading line ends the current agenda item.
+
+    The closing does, and so does a heading between a one-item agenda and the first utterance.
+    """
     if said:
         return bool((found := ceremony_of(line.text)) and found["end"])
     before = [item for number, item in titles.items() if item and number < line.number]
@@ -85,7 +92,7 @@ def _add(
 
 
 def _parted(line: MinutesLine, speakers: Speakers, doubts: list[ImportIssue]) -> list[str]:
-    """「…です。（委員） 質問です。」: a line break that was lost."""
+    """Split a line wherever a new speaker starts mid-line after a lost line break: 「…です。（委員） 質問です。」."""
     parts, start = [], 0
     for gap in _INLINE.finditer(line.value):
         turn = speakers.turn_of(line.value[gap.end() : gap.end() + 80])
@@ -98,7 +105,7 @@ def _parted(line: MinutesLine, speakers: Speakers, doubts: list[ImportIssue]) ->
 
 
 def _finished(said: list[ParsedUtterance], doubts: list[ImportIssue]) -> list[ParsedUtterance]:
-    """Without the empty ones, and with the lines of a page joined to paragraphs."""
+    """Return the non-empty utterances, with hard-wrapped lines joined into paragraphs."""
     wrapped = is_wrapped([text for one in said for text in (*one.paragraphs[:-1], "")])
     for one in said:
         if not one.paragraphs:
@@ -107,13 +114,16 @@ def _finished(said: list[ParsedUtterance], doubts: list[ImportIssue]) -> list[Pa
                 ImportIssue(one.line, one.speaker, question, Severity.RISKY, (LineRole.UTTERANCE, LineRole.HEADING))
             )
         elif wrapped:
-            # The label stands in the first line, beside the words.
+            # The speaker label takes up part of the first line.
             one.paragraphs = _joined(one.paragraphs, first_indent=width(one.speaker) + 2)
     return [one for one in said if one.paragraphs]
 
 
 def _joined(lines: list[str], *, first_indent: float) -> list[str]:
-    """The paragraphs of wrapped lines: a short line that ends a sentence ends its paragraph, as does ―――."""
+    """Join hard-wrapped lines into paragraphs.
+
+    A paragraph ends at a short line that ends a sentence, or at ―――.
+    """
     paragraphs: list[str] = []
     goes_on = False
     indent = first_indent

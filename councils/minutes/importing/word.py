@@ -1,6 +1,6 @@
-"""The lines of a Word document in reading order.
+"""Extracts the lines of a Word document in reading order.
 
-A label's cell and the cell beside it become one line with a tab between them, as when a table is copied as text.
+A label cell and the cell beside it become one tab-separated line, as when a table is copied as text.
 """
 
 from collections.abc import Iterable
@@ -14,9 +14,9 @@ from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.sheets import NonCellContent, NonCellKind
 from nerima_core.common.tables.word_text import BROKEN, Block, Paragraph, read_blocks
 
-MOST_XML = 30 * 1024 * 1024  # bytes of the parts that are read, unpacked
+MOST_XML = 30 * 1024 * 1024  # The maximum unpacked size, in bytes, of the parts that are read.
 MOST_NODES, MOST_ELEMENTS, MOST_CHARACTERS = 1_000_000, 300_000, 2_000_000
-_LINE_BREAK = 5  # elements: as much as a paragraph with its runs
+_LINE_BREAK = 5  # A line break counts as this many elements, like a paragraph with its runs.
 _LONGEST_LABEL = 30
 _BROKEN = "Word文書（.docx）として開けません。Wordで開いて、Word文書（.docx）として保存し直してください。"
 _TOO_LARGE = (
@@ -26,7 +26,7 @@ _TOO_LARGE = (
 
 
 def read_word(content: bytes) -> tuple[list[str], list[ImportIssue]]:
-    """The lines, and a doubt for each text or picture that is not among them. Raises UnreadableFileError."""
+    """Return a Word document's lines, and an issue for each text or image left out. Raises UnreadableFileError."""
     reader = _Reader(Budget(unpacked=MOST_XML, nodes=MOST_NODES, elements=MOST_ELEMENTS, characters=MOST_CHARACTERS))
     lines: list[str] = []
     doubts: list[ImportIssue] = []
@@ -44,7 +44,7 @@ def read_word(content: bytes) -> tuple[list[str], list[ImportIssue]]:
 class _Reader:
     def __init__(self, budget: Budget) -> None:
         self.budget = budget
-        self.notes: list[tuple[str, str, Severity]] = []  # of the present block: the words, the question
+        self.notes: list[tuple[str, str, Severity]] = []  # (text, question, severity) for the current block
 
     def lines_of(self, blocks: Iterable[Block]) -> list[str]:
         lines: list[str] = []
@@ -69,7 +69,7 @@ class _Reader:
         self.notes.append((aside.text, f"{aside.kind}は、{fate}", weight))
 
     def _paragraph(self, paragraph: Paragraph) -> list[str]:
-        """What the author struck out must not come back in published minutes."""
+        """Return the paragraph's lines without struck-through text, which must not reappear in published minutes."""
         number, text = paragraph.number, paragraph.unstruck
         self.budget.spend("characters", len(number) + len(paragraph.text))
         self.budget.spend("elements", _LINE_BREAK * (number + text).count("\n"))
@@ -93,14 +93,18 @@ class _Reader:
         label = "".join(labels)
         if len(label) > _LONGEST_LABEL:
             return lines + labels + texts
-        if "\t" in texts[0] and heading_of(label):  # a table within the cell has labels of its own
+        if "\t" in texts[0] and heading_of(label):  # A nested table has its own labels.
             return [*lines, label, *texts]
-        if lines and lines[-1].rstrip(".．").isdecimal() and not is_role(label):  # a column of numbers
+        if lines and lines[-1].rstrip(".．").isdecimal() and not is_role(label):  # The previous cell is a row number.
             label = f"{lines.pop()} {label}"
         return [*lines, f"{label}\t{texts[0]}", *texts[1:]]
 
     def _several_speakers(self, labels: list[str], texts: list[str]) -> list[str]:
-        """Only the height on the page says who said what, and a file does not record it."""
+        """Return the lines for a table row with several speakers in one cell, and add a warning.
+
+        Only vertical alignment shows who said what, and the file does not record it. Speakers are paired with
+        paragraphs if their counts match, and merged otherwise.
+        """
         words, several = "、".join(labels), "一つの欄に複数の発言者があります。"
         if len(labels) == len(texts):
             self.notes.append((words, f"{several}段落の順に対応させました。", Severity.RISKY))

@@ -1,4 +1,4 @@
-"""Records who came for the ward, and who explained each item."""
+"""Records which municipal staff attended a meeting, and who explained each item."""
 
 from collections.abc import Mapping, Sequence
 
@@ -19,9 +19,9 @@ ACTION = "name_ward_side"
 def name_ward_speakers(
     meeting: Meeting, *, actor: Actor, titles: Sequence[str] | None = None, explainers: Mapping[int, str] | None = None
 ) -> None:
-    """Store the 区側 unless `titles` is None, and the `explainers` by their items' keys; unsettled minutes follow.
+    """Save the municipality's attendees (区側) and the items' explainers, and update minutes not yet finalized.
 
-    Raises MemberNamed, ValidationError.
+    `titles=None` leaves the attendees unchanged. `explainers` is keyed by item id. Raises MemberNamed, ValidationError.
     """
     meeting = locked_meeting(meeting, actor, ACTION)
     if titles is not None:

@@ -1,4 +1,4 @@
-"""Stores the headings and lines that minutes print from the meeting's record."""
+"""Saves the header fields and lines that minutes generate from the meeting's record."""
 
 from councils.minutes.changes import following_headings
 from councils.minutes.legacy_lines import invented_lines
@@ -11,13 +11,16 @@ _ACTION = "refresh_minutes"
 
 
 def redraft_headings(minutes: Minutes, actor: Actor) -> None:
-    """Store the headings that the draft shows. The caller has locked the minutes."""
+    """Save the draft minutes' header fields as currently derived from the meeting. The caller must lock the minutes."""
     if headings := following_headings(minutes):
         minutes.store_as(actor, action=_ACTION, lock=minutes.lock + 1, **headings)
 
 
 def redraft_lines(minutes: Minutes, actor: Actor) -> None:
-    """Make the rows say what the draft shows, in its order. The caller has locked the minutes."""
+    """Update the draft minutes' generated utterance rows, and the order of all rows, from the meeting's record.
+
+    The caller must lock the minutes.
+    """
     if minutes.settled_on or not minutes.follows_record:
         return
     stored = {(row.item_id, row.kind): row for row in minutes.utterances.filter(is_removed=False).exclude(kind="")}
@@ -33,17 +36,20 @@ def redraft_lines(minutes: Minutes, actor: Actor) -> None:
             moved.append(row)
     save_all_as(moved, actor, action=_ACTION)
     for row in stored.values():
-        # A removed row that keeps its kind was struck out by a person, and would not be drafted again.
+        # Clear the kind: a removed row that keeps its kind counts as deleted by a user, and is never generated again.
         row.kind = ""
         row.is_removed = True
         row.save_as(actor, action=_ACTION)
 
 
 def replace_invented_lines(minutes: Minutes, actor: Actor) -> None:
-    """Give a draft of an earlier release the record's lines for its invented ones. The caller has locked it."""
+    """Replace the placeholder lines in draft minutes from an earlier release with lines from the meeting's record.
+
+    The caller must lock the minutes.
+    """
     if not (invented := list(invented_lines(minutes))):
         return
     minutes.store_as(actor, action=_ACTION, follows_record=True)
-    redraft_lines(minutes, actor)  # While they stand, they tell the opening from the close.
+    redraft_lines(minutes, actor)  # Do this first: the old lines separate the opening speech from the closing speech.
     for row in minutes.utterances.filter(pk__in=[line.pk for line in invented]):
         row.store_as(actor, action=_ACTION, is_removed=True, lock=row.lock + 1)

@@ -1,4 +1,4 @@
-"""Correcting published minutes: begin, publish or abandon a correction, and take the minutes down."""
+"""Services that begin, publish or abandon a correction of published minutes, and unpublish minutes."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -19,7 +19,10 @@ from nerima_core.history.write_context import Actor
 
 @transaction.atomic
 def correct_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
-    """公開 → 案, while the public goes on reading what was published. Raises ReasonRequired."""
+    """Start a correction by returning published minutes to draft; the published text stays online.
+
+    Raises ReasonRequired.
+    """
     minutes = locked_minutes(minutes, actor, "correct_minutes")
     begin_correction(minutes, reason).store_as(actor, action="correct_minutes", reason=reason)
     minutes.status, minutes.settled_on, minutes.return_reason = MinutesStatus.DRAFT, None, ""
@@ -30,7 +33,7 @@ def correct_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
 def republish_minutes(
     minutes: Minutes, *, note: str, actor: Actor, particulars: IssueDetails = NO_PARTICULARS
 ) -> Minutes:
-    """The settled correction replaces what was published, with today's date and `note`, which everybody reads."""
+    """Publish the finalized correction in place of the earlier minutes, with today's date and the public `note`."""
     minutes = locked_minutes(minutes, actor, "republish_minutes")
     if not editions.changes(_pending(minutes)):
         raise DomainError(
@@ -41,7 +44,7 @@ def republish_minutes(
 
 @transaction.atomic
 def abandon_minutes_correction(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
-    """The minutes are again what is online, with their days and their kept PDF. Raises ReasonRequired."""
+    """Abandon the correction, and restore the minutes' published text, dates and stored PDF. Raises ReasonRequired."""
     action = "abandon_minutes_correction"
     minutes = locked_minutes(minutes, actor, action)
     correction = _pending(minutes)
@@ -66,7 +69,7 @@ def abandon_minutes_correction(minutes: Minutes, *, reason: str, actor: Actor) -
 
 @transaction.atomic
 def unpublish_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
-    """公開停止: at once nothing of them is public, and they are a draft. Raises ReasonRequired."""
+    """Take the minutes offline immediately (公開停止) and return them to draft. Raises ReasonRequired."""
     minutes = locked_minutes(minutes, actor, "unpublish_minutes")
     if minutes.published_on is None:
         raise DomainError("この会議要録は公開していないため、公開を停止する必要はありません。")
@@ -75,7 +78,7 @@ def unpublish_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes
 
 @transaction.atomic
 def edit_correction_note(correction: MinutesCorrection, *, note: str, reason: str, actor: Actor) -> MinutesCorrection:
-    """Reword the public note of a correction; its day stays. Raises ReasonRequired."""
+    """Change the public note of a published correction, keeping its date. Raises ReasonRequired."""
     minutes = locked_minutes(correction.minutes, actor, "edit_correction_note")
     correction = MinutesCorrection.objects.get(pk=correction.pk)
     if correction.status != CorrectionStatus.PUBLISHED:

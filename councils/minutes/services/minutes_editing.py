@@ -1,4 +1,4 @@
-"""Saving the page on which the whole 会議要録 is edited: headings, utterances and a pasted transcript at once."""
+"""Saves the minutes editor (会議要録): header fields, utterances and a pasted transcript in one step."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -30,10 +30,11 @@ def save_minutes(
     ward_side: Sequence[str] | None = None,
     explainers: Mapping[int, str] | None = None,
 ) -> list[Utterance]:
-    """All of it or nothing; returns the utterances that were added. The rows carry the locks that they were read with.
+    """Save all edits to the minutes in one transaction, and return the added utterances.
 
-    Each speech of `pasted` goes to its item.
-    `ward_side` and `explainers` go into the meeting's record.
+    The instances must have the `lock` values with which they were loaded. Each speech in `pasted` is added under its
+    item. `ward_side` and `explainers` are saved in the meeting's record.
+
     Raises StaleEdit, MemberNamed, ValidationError.
     """
     lock_meeting(minutes.meeting)  # The meeting is always locked before its minutes.
@@ -41,7 +42,8 @@ def save_minutes(
     rules.require(actor, "save_minutes", stored)
     if headings is not None and stored.lock != minutes.lock:
         raise StaleEdit(stored)
-    redraft_headings(stored, actor)  # It comes first, so that a heading which only followed does not count as typed.
+    # Do this first, so that automatically updated headings do not count as entered by hand.
+    redraft_headings(stored, actor)
     if headings is not None:
         edit_minutes(stored, values=headings, lock=stored.lock, actor=actor)
     if ward_side is not None or explainers:
@@ -79,7 +81,7 @@ def _insert(minutes: Minutes, pasted: Sequence[Speech], actor: Actor) -> list[Ut
 
 
 def _place_for(speech: Speech, rows: Sequence[Utterance]) -> int:
-    """Return the place behind what was said about the item, and before its result."""
+    """Return the index in `rows` at which to insert the speech: after its item's discussion, before the result."""
     of_items = [at for at, row in enumerate(rows) if row.item_id]
     if speech.item is None:
         return of_items[0] if speech.opens and of_items else len(rows)

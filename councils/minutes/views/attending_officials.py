@@ -1,4 +1,4 @@
-"""The page on which 区側の出席者 and the items' explainers are entered."""
+"""The page for entering the municipality's attendees (区側の出席者) and each item's explainer."""
 
 from django.contrib import messages
 from django.http import HttpResponse

@@ -1,4 +1,4 @@
-"""会議要録の取込みのページ: the file, what was understood of it and what not, and the confirmation."""
+"""The pages for importing minutes (会議要録): upload a file, review how it was parsed, and confirm."""
 
 from dataclasses import replace
 from functools import cached_property
@@ -25,7 +25,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.web.service_views import ServiceFormView
 
-_UNDOS = 10  # steps that can be taken back
+_UNDOS = 10  # The number of changes that can be undone.
 
 
 class ImportMinutesView(ServiceFormView):
@@ -45,9 +45,9 @@ class ImportMinutesView(ServiceFormView):
 
 
 class ConfirmMinutesImportView(ServiceFormView):
-    """取込み内容の確認: each line with its role, the questions and the values; then all of it or nothing.
+    """The page for reviewing a minutes import (each line's role, the questions and the values) and running it.
 
-    The answers wait in the session, so that the clerk can leave to register a term or a member.
+    The import is all or nothing. Answers are kept in the session, so the user can leave to register a term or a member.
     """
 
     template_name = "councils/confirm_minutes_import.html"
@@ -66,7 +66,7 @@ class ConfirmMinutesImportView(ServiceFormView):
 
     @property
     def steps(self) -> list[dict[str, Any]]:
-        """The answers after each of the last changes."""
+        """The undo stack from the session: the user's answers after each recent change, latest last."""
         return list(self.request.session.get(self.session_key, [{}]))
 
     @cached_property
@@ -83,7 +83,10 @@ class ConfirmMinutesImportView(ServiceFormView):
         return {"plan": self.plan, "original": original, "edited": self._asked_line("edit")}
 
     def form_valid(self, form: Any) -> HttpResponse:
-        """Only what the page has shown is imported: a change is shown first."""
+        """Run the import if the form changed nothing; otherwise store the new answers and redisplay the review page.
+
+        This ensures that only what the page has shown is imported.
+        """
         answers, steps = form.answers(), self.steps
         how, _, about = form.cleaned_data["then"].partition(":")
         if not how and answers == self.plan.answers:

@@ -1,4 +1,6 @@
-"""The page of a 会議要録: one editor for all of it while it is written, and the sheet once it is settled."""
+"""The page of a meeting's minutes (会議要録): an editor until they are finalized, and the printable
+sheet afterwards.
+"""
 
 from functools import partial
 from typing import Any
@@ -39,7 +41,8 @@ from nerima_core.web.sheets import sheet_html
 
 SECTION = "meeting_minutes"
 MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from").annotate(
-    has_corrections=Exists(MinutesCorrection.objects.filter(minutes=OuterRef("pk"))),  # spares most pages two queries
+    # Saves two queries on most pages.
+    has_corrections=Exists(MinutesCorrection.objects.filter(minutes=OuterRef("pk"))),
     is_internal=Exists(confidentiality.with_closed_speech().filter(pk=OuterRef("pk"))),
 )
 _ACTIONS = [
@@ -51,19 +54,19 @@ _ACTIONS = [
 
 @require_GET
 def view_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
-    """会議要録."""
     return _page(request, rules.find(MINUTES, request.user, "view_minutes", pk=pk))
 
 
 @require_POST
 def save_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
-    """Saves the editor, and then does what the pressed button says: move an utterance, send or settle."""
+    """Save the minutes editor, then run the clicked button's action, such as move, request review or finalize."""
     minutes = rules.find(MINUTES, request.user, "save_minutes", pk=pk)
     form = MinutesEditorForm(request.POST, minutes=minutes, page=request.GET.get("page"))
     if form.is_valid():
         with errors_to_form(form):
             save = partial(minutes_editing.save_minutes, minutes, actor=request.user, **form.arguments())
-            with lost_updates.guard(request, lambda row, name: name == "explainer"):  # the form merges all else
+            # The form merges all other fields.
+            with lost_updates.guard(request, lambda row, name: name == "explainer"):
                 added = create_once(request, save) if form.pasted.speeches else save()
             minutes.refresh_from_db()
             return htmx_redirect(request, _go_on(request, form, added, has_doubts=_report(request, form, added)))
@@ -71,7 +74,10 @@ def save_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
 
 
 def sent_message(sender: User) -> str:
-    """Says whom a 確認依頼 has reached; the council's members have no accounts."""
+    """Return the message saying which staff were notified of a review request (確認依頼).
+
+    Council members have no accounts, so they are not notified.
+    """
     names = "、".join(user.name for user in reviewers(sender))
     reached = (
         f"{names}にお知らせを送りました。" if names else "確定できる職員が他にいないため、お知らせは送っていません。"
@@ -80,7 +86,7 @@ def sent_message(sender: User) -> str:
 
 
 def _report(request: SignedInRequest, form: MinutesEditorForm, added: list[Utterance]) -> bool:
-    """Say what became of the pasted text and which speaker is newly absent; return whether either needs a look."""
+    """Add flash messages about pasted utterances and newly absent speakers, and return whether any is a warning."""
     if added:
         messages.success(request, f"発言を{len(added)}件追加しました。{''.join(dict.fromkeys(form.pasted.notes))}")
     doubts = list(dict.fromkeys(form.strayed))
@@ -114,7 +120,7 @@ def _go_on(request: SignedInRequest, form: MinutesEditorForm, added: list[Uttera
             services.send_minutes(minutes, actor=request.user)
             messages.success(request, sent_message(request.user))
         elif then == "settle":
-            # What has changed is refused here, on the page that has 最新の内容を反映.
+            # Outdated minutes are rejected here, on the page that has the refresh button (最新の内容を反映).
             if services.has_questions(minutes) and not minutes_changes(minutes):
                 return reverse("settle_minutes", args=[minutes.pk]) + ("?then=submit" if key == "submit" else "")
             services.settle_minutes(minutes, actor=request.user)
@@ -150,7 +156,7 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
         excerpt = excerpt_for(minutes, request.user)
         context["fragment"] = excerpt or sheet_html(CODE, minutes)
         if excerpt:
-            context["discrepancies"] = []  # they name items
+            context["discrepancies"] = []  # The messages would name hidden items.
         context["unpublishable"] = services.publication_refusal(minutes.meeting) if is_settled else None
         return render_form(request, "councils/minutes.html", context, invalid=form is not None)
     editor = form or MinutesEditorForm(minutes=minutes, page=request.GET.get("page"))

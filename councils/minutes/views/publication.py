@@ -1,4 +1,4 @@
-"""The page on which settled minutes are approved and published, where the municipality asks for an approval."""
+"""The page for approving and publishing finalized minutes, where the municipality requires an approval."""
 
 from typing import Any
 
@@ -26,7 +26,10 @@ class ConfirmPublicationView(IssueMixin, MinutesFormView):
         return self._to_correction() or super().post(request, *args, **kwargs)
 
     def _to_correction(self) -> HttpResponse | None:
-        """A correction is approved and published with its note, which only its own page asks for."""
+        """Return a redirect to the republish page if the minutes are being corrected, or else None.
+
+        A correction needs a public note, which only that page prompts for.
+        """
         return (
             htmx_redirect(self.request, "republish_minutes", pk=self.object.pk)
             if self.object.is_being_corrected

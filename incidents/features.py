@@ -1,4 +1,4 @@
-"""The module 事故."""
+"""Registers incidents (事故) as a feature that a municipality can switch off."""
 
 from incidents.models import Incident, IncidentStatus, Spread, SpreadStatus
 from nerima_core.organization.features import Module, register

@@ -1,4 +1,4 @@
-"""The masters of incidents."""
+"""Registers the master data for incidents: kinds, causes and policies."""
 
 from incidents.admin import PublicationPolicyForm
 from incidents.cases.initial_response import standard_response

@@ -1,7 +1,7 @@
-"""発生日: a date, a range (令和3年5月～6月), or 不明, each kept as one PartialDate.
+"""An incident's date of occurrence (発生日): a date, a range (令和3年5月～6月) or unknown (不明), as one PartialDate.
 
-A range has the first day of its start and the last day of its end. An unknown date has the days of the fiscal year in
-which the incident is counted, or none, so that every query by year or period treats it like any other.
+A range spans from the first day of its start to the last day of its end. An unknown date spans the fiscal year in which
+the incident is counted, if there is one, so that queries by year or period treat it like any other date.
 """
 
 import re
@@ -24,9 +24,10 @@ _UNKNOWN = re.compile(
 
 
 def parse(text: str, year: int | None = None, *, around: Around | None = None) -> PartialDate:
-    """The date of a text. One that names no year (5月14日) is in the fiscal `year`, or `around` a day.
+    """Parse an incident's date of occurrence: a date, a range or "unknown" (不明).
 
-    ValueError in Japanese.
+    A date without a year (5月14日) is placed in the fiscal `year`, or near `around`. Raises ValueError with a Japanese
+    message.
     """
     if len(text) > MAX_TYPED:
         raise ValueError(f"日付は{MAX_TYPED}文字以内で入力してください。")
@@ -45,60 +46,60 @@ def parse(text: str, year: int | None = None, *, around: Around | None = None) -
         raise ValueError(
             f"「{text}」は期間として読めません。早い日を先に、「令和3年5月～6月」のように入力してください。"
         )
-    # The text must say its year by itself when it is read again.
+    # Rewrite the text to include the year, so that it can be parsed again on its own.
     if year is not None or (around and first.text.rstrip("月日") not in folded(text)):
         text = f"{dates.plain_text(first)}～{dates.plain_text(last)}"
     return PartialDate(first.start, last.end, first.precision, text)
 
 
 def unknown_in(year: int, text: str = "") -> PartialDate:
-    """An unknown date that counts in a fiscal year."""
+    """Return a PartialDate for an unknown date that is counted in the given fiscal year."""
     days = fiscal_year.first_day(year), fiscal_year.last_day(year)
     return PartialDate(*days, Precision.FISCAL_YEAR, text or f"{UNKNOWN}（{fiscal_year.label(year)}）")
 
 
 def counted_from(day: PartialDate, found_on: PartialDate) -> PartialDate:
-    """`day`, or for a plain 「不明」 that of the fiscal year in which the incident was found."""
+    """Return `day`, or if it is just "unknown" (不明), an unknown date in the fiscal year of `found_on`."""
     year = year_of(found_on)
     return unknown_in(year, UNKNOWN) if day.text == UNKNOWN and year else day
 
 
 def is_unknown(day: PartialDate) -> bool:
-    """Whether the date says 不明, with a fiscal year or without."""
+    """Return whether the date's text says "unknown" (不明), with or without a fiscal year."""
     return _UNKNOWN.fullmatch(folded(day.text)) is not None
 
 
 def is_after(day: PartialDate, today: date) -> bool:
-    """Whether the date, or the end of its range, has not begun by `today`."""
+    """Return whether the date, or the end of its range, starts after `today`."""
     last = (ends_of(day) or [day])[-1]
     return last.start is not None and last.start > today
 
 
 def holds(outer: PartialDate, inner: PartialDate) -> bool:
-    """Whether `inner` says the same as `outer`, or more exactly: a day within a month."""
+    """Return whether the date `inner` equals `outer` or falls within it, like a day within a month."""
     if outer.start is None or outer.end is None or inner.start is None or inner.end is None:
         return outer.is_blank and is_unknown(outer) and is_unknown(inner)
     return outer.start <= inner.start and inner.end <= outer.end
 
 
 def overlap(one: PartialDate, other: PartialDate) -> bool:
-    """Whether one of the dates holds the other."""
+    """Return whether either date fully contains the other."""
     return holds(one, other) or holds(other, one)
 
 
 def year_of(day: PartialDate) -> int | None:
-    """The fiscal year in which an incident of that date is counted."""
+    """Return the fiscal year in which an incident with this date is counted, or None if there is none."""
     return fiscal_year.of_span(day.start, day.end) if day.start else None
 
 
 def ends_of(day: PartialDate) -> tuple[PartialDate, PartialDate] | None:
-    """Both ends of a range; None for any other date."""
+    """Return the start and end of a date range, or None if the date is not a range."""
     period = dates.read_period(folded(day.text)) if day and not is_unknown(day) else None
     return period.value if period else None
 
 
 def display(day: PartialDate) -> str:
-    """What was understood, as `PartialDate.display`."""
+    """Format the date of occurrence like `PartialDate.display`, with support for ranges and unknown dates."""
     if is_unknown(day):
         year = year_of(day)
         return unknown_in(year).text if year else UNKNOWN
@@ -106,10 +107,10 @@ def display(day: PartialDate) -> str:
 
 
 def told(day: PartialDate) -> str:
-    """Return `display` with the ごろ of each end."""
+    """Format the date of occurrence like `display`, keeping the "around" (ごろ) of an approximate date or range end."""
     return display(day) if is_unknown(day) else "～".join(end.told() for end in ends_of(day) or [day])
 
 
 def month_words(day: date) -> str:
-    """「令和3年5月」."""
+    """Format the date's era year and month, as in 「令和3年5月」."""
     return format_date(day).partition("月")[0] + "月"

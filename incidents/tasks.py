@@ -1,4 +1,4 @@
-"""What waits of incidents and of their 横展開."""
+"""Home page tasks (要対応) for incidents and for inquiries to other departments about similar risks (横展開)."""
 
 from dataclasses import replace
 from datetime import date, timedelta
@@ -76,7 +76,10 @@ class IncidentsToAccept(Incidents):
 
 @register
 class OwnIncidents(Incidents):
-    """Once the department has entered its part, it waits for the office to close the case."""
+    """A department's tasks for its own unfinished incidents: enter the timeline, new facts and preventive measures.
+
+    Once the department has entered its part, the task is shown as waiting for the office to close the incident.
+    """
 
     code, title, order = "own_incidents", "対応中の事故", 12
     verb, button, assumed_days = "事故の経緯を入力する", "入力", 7
@@ -95,14 +98,16 @@ class OwnIncidents(Incidents):
         return cases
 
     def task(self, row: Any) -> Task:
-        # The days for a 速報 may be running.
+        # The deadline for the prompt report (速報) may already be running, so the task also concerns the department
+        # head.
         task = replace(super().task(row), concerns_head=row.may_be_reportable)
         if row.status == IncidentStatus.REPORTED and row.cause and looks_plain(row, shared_duties(self, [row])[row]):
             return replace(task, is_awaited=True)
         if awaited := awaited_words(row):
             task = replace(task, detail=f"{task.detail}　{awaited}")
         if not row.has_events and row.may_be_reportable:
-            target = row.filed_on and row.filed_on + timedelta(days=1)  # the office needs it for the 速報
+            # the office needs it for the prompt report (速報)
+            target = row.filed_on and row.filed_on + timedelta(days=1)
             url = reverse("edit_timeline", args=[row.pk])
             detail = f"{task.detail}　国への報告が必要になると、その期限が短いため急ぎます"
             return replace(task, detail=detail, step_url=url, target=target, priority=Priority.PROMPT)
@@ -134,14 +139,17 @@ class IncidentsToClose(Incidents):
         return super().tasks(items)
 
     def task(self, row: Any) -> Task:
-        """The closing comes after the 確報, whose deadline may lie beyond the days allowed here."""
+        """Return the task to close the incident, due no earlier than the last deadline for reporting it.
+
+        Closing follows the final report (確報), whose deadline may be later than `assumed_days` allows.
+        """
         deadlines = shared_duties(self, [row])[row].deadlines if row.is_reportable else ()
         return replace(super().task(row), not_before=max((deadline.last for deadline in deadlines), default=None))
 
 
 @register
 class DraftsLeft(Incidents):
-    """Incidents that were closed or cancelled within the last year, and still have the draft of a paper."""
+    """Tasks for incidents that were closed or cancelled within the last year and still have a draft document."""
 
     code, title, order = "incident_drafts_left", "下書きが残る終了した事故", 17
     priority = Priority.HOUSEKEEPING
@@ -155,7 +163,7 @@ class DraftsLeft(Incidents):
 
     def task(self, row: Incident) -> Task:
         task = super().task(row)
-        if row.status == IncidentStatus.CLOSED:  # its papers can be neither issued nor dropped
+        if row.status == IncidentStatus.CLOSED:  # its drafts cannot be issued or dropped until it is reopened
             return task
         return replace(task, verb="下書きの発出または取りやめを行う", button="確認", step_url="")
 
@@ -235,7 +243,10 @@ class CouncilReportsOwed(TaskSource):
 
 @register
 class PublicationsToDo(TaskSource):
-    """Owed by the policy, decided or not. One that is published with others waits until its period has ended."""
+    """Tasks to publish an incident, or to decide how to publish it under the publication policy.
+
+    An incident that is published in a batch with others is shown as waiting until its period has ended.
+    """
 
     code, title, order = "publications", "公表が必要な事故", 14
     verb, button, assumed_days = "決定した事故の公表を行う", "公表", 0
@@ -280,7 +291,10 @@ class PublicationsToDo(TaskSource):
 
 
 def _batch_due_from(case: Incident, months: int) -> date | None:
-    """Return the day after the period in which it occurred, or that of its report if it was reported later."""
+    """Return the date from which the incident is due for batch publication, given periods of `months` months.
+
+    This is the day after the period in which it occurred, or its report date if that is later.
+    """
     occurred_on = case.occurred_on.start
     if occurred_on is None:
         return case.filed_on
@@ -326,7 +340,7 @@ class NewFactsToReview(Incidents):
 
 @register
 class OutdatedTables(TaskSource):
-    """Settled by correcting the table."""
+    """Tasks to correct a published yearly table of incidents (年度別一覧) that differs from the current records."""
 
     code, title, order = "yearly_tables", "現在の記録と異なる年度別一覧", 123
     verb = "公表した一覧を訂正する"
@@ -335,7 +349,11 @@ class OutdatedTables(TaskSource):
     is_computed, memo = True, code
 
     def rows(self) -> QuerySet:
-        """Only those are compared of whose year an incident was written since, or a kind was edited."""
+        """Return the published tables that may be outdated.
+
+        These are the tables saved before a write to an incident of their fiscal year, or before an edit to an incident
+        kind.
+        """
         incidents, kinds = self._later_writes()
         return YearlyTable.objects.filter(Exists(incidents) | Exists(kinds), printed__isnull=False)
 
@@ -355,7 +373,10 @@ class OutdatedTables(TaskSource):
         return YearlyTable.objects.filter(printed__isnull=False)
 
     def own_rows(self) -> QuerySet:
-        """`rows` searches the trail for each year, so `read` applies it to the doubtful years alone."""
+        """Return the published tables that the user may act on, without checking which are outdated.
+
+        `rows` searches the audit trail for each year, so `read` applies it only to the years that need rechecking.
+        """
         return self.permitted(self.probe(), self.actions)
 
     def read(self, rows: QuerySet) -> list[YearlyTable]:

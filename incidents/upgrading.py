@@ -1,4 +1,4 @@
-"""What an upgrade changes in a database in use, through the trail, which a migration cannot write."""
+"""Data upgrades for incidents that run after `migrate`, because migrations cannot write to the audit trail."""
 
 import logging
 from datetime import timedelta
@@ -27,7 +27,10 @@ ATTACK_CAUSES = [{"name": name} for name in ("不正アクセス（脆弱性・�
 
 
 def after_migrate(using: str, **kwargs: object) -> None:
-    """`post_migrate`. An empty database stays empty, so that a backup can be restored into it."""
+    """Upgrade the stored incident data on the `post_migrate` signal.
+
+    An empty database is left empty, so that a backup can be restored into it.
+    """
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated() or not IncidentKind.objects.exists():
         return
     try:
@@ -38,13 +41,16 @@ def after_migrate(using: str, **kwargs: object) -> None:
         _add_publication_tasks()
         account_conversion.convert()
         wording_baselines.adopt_wording()
-    except WrongKeys:  # a restore is rehearsed without the municipality's keys
+    except WrongKeys:  # a trial restore runs without the municipality's keys
         logging.getLogger(__name__).warning("鍵が合わないため、事故の種別と記録は更新していません。")
 
 
 @transaction.atomic
 def add_attacks(action: str) -> None:
-    """After the municipality's own; one that it has renamed or ended is not added again."""
+    """Append the standard incident kinds and cause codes for cyberattacks to the municipality's own.
+
+    An entry that the municipality has renamed or ended is not added again.
+    """
     for model, choices in ((IncidentKind, ATTACK_KINDS), (CauseCode, ATTACK_CAUSES)):
         for values in choices:
             if not model.history.filter(name=values["name"]).exists():
@@ -55,7 +61,10 @@ def add_attacks(action: str) -> None:
 
 @transaction.atomic
 def _make_notes_private() -> None:
-    """An earlier release published a department's note. One that is not out now stays internal, as every title does."""
+    """Mark as private the departments' notes on incidents from an earlier release, which used to publish them.
+
+    An incident whose note is already public gets a generic public title instead, because titles stay internal.
+    """
     tables = YearlyTable.objects.exclude(issued_on=None)
     printed = {row["summary"] for table in tables for row in sheets.values(table)["rows"]}
     stored = Incident.objects.filter(predates_accounts=True, accounts=None)
@@ -69,7 +78,7 @@ def _make_notes_private() -> None:
 
 @transaction.atomic
 def _add_publication_tasks() -> None:
-    """An earlier release closed a case undecided without a task."""
+    """Flag recent incidents that an earlier release closed without a publication decision, so that they get a task."""
     today, cases = timezone.localdate(), Incident.objects.filter(filed_on__isnull=False)
     undecided = cases.filter(status=IncidentStatus.CLOSED, publication="", owes_publication=False)
     for incident in undecided if publishing.policy_on(today) else ():
@@ -80,7 +89,10 @@ def _add_publication_tasks() -> None:
 
 @transaction.atomic
 def _add_substitute_tasks() -> None:
-    """An earlier release did not record whether what replaces the notice was done."""
+    """Create a `Measure` for each incident's substitute for notifying the persons, so that it gets a task.
+
+    An earlier release did not record whether the substitute measure was carried out.
+    """
     for incident in Incident.objects.exclude(substitute_measure="").exclude(measures__is_substitute=True):
         row = Measure(incident=incident, text=incident.substitute_measure, is_substitute=True)
         row.save_as(SYSTEM, action="exempt_notice", reason="本人への通知に代わる措置を要対応に追加")

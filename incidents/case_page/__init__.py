@@ -1,1 +1,1 @@
-"""An incident's page: the next step's form in place, and its paper beside it. Start at `views.py`."""
+"""An incident's case page, with the next step's form in place and its document beside it. Start at `views.py`."""

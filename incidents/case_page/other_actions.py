@@ -1,4 +1,7 @@
-"""「事情が変わったとき」: all that is unusual, in the clerk's words. The permission table says in which state."""
+"""The actions outside an incident's usual steps, listed under "when circumstances change" (事情が変わったとき).
+
+Each is labelled as a clerk would describe the situation. The permission table decides in which states it is offered.
+"""
 
 from collections.abc import Mapping
 from typing import Any

@@ -1,4 +1,4 @@
-"""The desk's page: which form an incident's next step shows, and which paper stands beside it."""
+"""The views of an incident's case page, which choose the next step's form and the document shown beside it."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -42,29 +42,33 @@ from nerima_core.web.sheets import sheet_html
 from nerima_core.web.steps import Button, PendingEvent, Step, StepLink, current_step
 
 _HELD = "決裁待ちの書類があります。先に進めると、決裁の取り直しになることがあります。"
-# The routes whose form stands in place of a link, those of a single click, and those that change a paper's facts.
+# Routes whose form is embedded in the page, routes that take one click, and routes that change a document's facts.
 _IN_PLACE = (
     "edit_incident", "decide_publication", "publish_incident", "record_sending", "close_incident", "reopen_incident",
     "answer_duties", "review_knowing_day", "review_new_facts",
 )  # fmt: skip
 _ONE_CLICK = ("decide_publication", "reopen_incident")
 _CHANGING = ("draft_statement", "complete_statement", "confirm_account", "decide_publication", "publish_incident")
-_ISSUE = "issue"  # in the query: the form of issue, though the paper waits for its approval
-_unkept = cache_control(private=True, no_store=True)  # a browser's copy of a 本人通知 would outlast the 廃棄
+_ISSUE = "issue"  # query parameter: show the issue form although approval is pending
+# a cached notice to the persons (本人通知) would outlast its disposal (廃棄)
+_unkept = cache_control(private=True, no_store=True)
 
 
 @require_GET
 @_unkept
 @with_request_cache
 def view_incident(request: SignedInRequest, pk: int) -> HttpResponse:
-    """事故: its steps, or the tab that `?tab=` names. `?paper=` opens that paper, with its next step."""
+    """Show an incident's steps, or the tab that `?tab=` names. `?paper=` opens that document with its next step."""
     return IncidentDesk(request, pk).respond()
 
 
 @require_POST
 @_unkept
 def advance_incident(request: SignedInRequest, pk: int) -> HttpResponse:
-    """The desk's form. `?step=` names the step that the page showed, which checks its own permission."""
+    """Handle the form on an incident's page.
+
+    `?step=` names the step that was shown, which checks its own permission.
+    """
     return IncidentDesk(request, pk).respond()
 
 
@@ -86,7 +90,7 @@ class IncidentDesk(Desk[Statement]):
         self.papers = [row for row in rows if not row.is_destroyed]
         self.may_issue = "draft_statement" in self.may
         drafts = [row for row in self.papers if row.status == PaperStatus.DRAFT]
-        if request.method != "POST":  # a service reads its own
+        if request.method != "POST":  # on a POST, the service loads the sections itself
             prefetch_related_objects(drafts, "sections")
         for draft in drafts:
             remember(stored_statement, draft, draft.pk)
@@ -95,7 +99,10 @@ class IncidentDesk(Desk[Statement]):
         return [self._with_left_link(self._with_approval_wait(step)) for step in self._led_steps()]
 
     def _with_left_link(self, step: Step) -> Step:
-        """Offer a report that was made on the Commission's site its own way, before any text is written."""
+        """Add an "already reported" link to an open step that drafts a report to the Commission.
+
+        The link records a report that was made on the Commission's website, without writing its text first.
+        """
         if not (self.may_issue and step.is_open):
             return step
         if step.paper and step.paper.status == PaperStatus.DRAFT:
@@ -111,7 +118,7 @@ class IncidentDesk(Desk[Statement]):
         url = reverse("draft_statement", args=[self.case.pk], query={ISSUING: LEFT, "kind": kind, "law": law})
         label = "既に報告した" if kind == StatementKind.PROMPT else "既に提出した"
         note = step.note
-        if self.case.has_report_contact:  # or the office might report a second time
+        if self.case.has_report_contact:  # warn the office against reporting twice
             note += f"報告・通知先に、報告の記録があります。報告済みの場合は「{label}」から登録してください。"
         return replace(step, note=note, links=[*step.links, StepLink(label, url)])
 
@@ -128,7 +135,7 @@ class IncidentDesk(Desk[Statement]):
         return replace(step, wait=PendingEvent(f"{step.title}の決裁を待っています", events=events))
 
     def _only_waits(self, step: Step | None) -> bool:
-        """Return whether the paper that was asked for is with its approver, and no form of it was asked for."""
+        """Return whether the requested document is awaiting approval and the user did not ask to edit or issue it."""
         paper = self.asked
         if paper is None or self.request.method == "POST" or self.query.keys() & {CHANGE, _ISSUE}:
             return False
@@ -148,11 +155,18 @@ class IncidentDesk(Desk[Statement]):
         return [replace(one, note=one.note + _HELD) if one is warned else one for one in led]
 
     def key_of(self, button: Button) -> str:
-        """The fields of a paper's form follow from the facts, so another version of the case is another step."""
+        """Return the key that identifies the button's step, including the incident's lock version.
+
+        A document form's fields depend on the incident's facts, so each version of the incident counts as a different
+        step.
+        """
         return f"{super().key_of(button)} {self.case.lock}"
 
     def form_step(self, step: Step, button: Button) -> FormStep | None:
-        """None beside another paper that was asked for."""
+        """Return the form view to embed in the page for `step`, or None if the step gets no embedded form.
+
+        There is none while a different document is open, or for a user who may not accept incidents.
+        """
         name, row = Route.of(button.url).name, step.paper
         if self.asked not in (None, row) or not rules.may(self.request.user, "accept_incident"):
             return None
@@ -171,7 +185,7 @@ class IncidentDesk(Desk[Statement]):
         standing = ApprovalState.of(STATEMENTS, row) if row.pk else None
         approval = standing.dispatch.approval if standing else ""
         is_to_write = CHANGE in self.query or approval == Approval.RETURNED
-        if standing and standing.changes:  # a report takes them when it is saved, and any other paper is made anew
+        if standing and standing.changes:  # a report picks up the changes on save; other documents are regenerated
             is_to_write = bool(row.law)
         elif standing is None or missing_parts(row):
             is_to_write = True
@@ -203,7 +217,10 @@ class IncidentDesk(Desk[Statement]):
         return context
 
     def _due_now(self, steps: list[Step]) -> Iterator[tuple[str, StepLink]]:
-        """List what is overdue, and what is due today or urgent and stands below the present step."""
+        """Yield a label and a link for each step or commitment that is overdue, due today or urgent.
+
+        The current step is included only if it is overdue.
+        """
         today = self.progress.duties.day
         dated = []
         for position, step in enumerate(steps, start=1):
@@ -225,7 +242,10 @@ def _sheet(row: Statement) -> str:
 
 
 def _held(steps: list[Step]) -> Iterator[Step]:
-    """While a paper waits for its approval, what would change its facts is not led to."""
+    """Yield the steps, marking as optional those that would close the incident or change a document's facts.
+
+    This keeps the page from leading to them while a document awaits approval.
+    """
     for step in steps:
         route = Route.of(step.button.url).name if step.button and step.is_open else ""
         if route in _CHANGING:

@@ -1,4 +1,4 @@
-"""An incident's rows that were not removed, read once for all the parts of a page."""
+"""Loads the child rows of incidents that are not soft-deleted, cached for the request."""
 
 from django.db.models import Model
 

@@ -1,4 +1,7 @@
-"""Who hears at once of a new incident, and of a measure. A notice leaves by mail, so it has no typed words."""
+"""Immediate notifications about a new incident or a newly assigned preventive measure.
+
+They are also sent by email, so they contain no free text that a user entered.
+"""
 
 from datetime import date
 
@@ -16,7 +19,7 @@ from nerima_core.organization.models.users import in_service
 
 
 def alert_office(incident: Incident, on: date, actor: Actor, *, is_accepted: bool) -> None:
-    """Its staff, who are to accept it, and its head; of an attack the IT section too."""
+    """Notify the privacy office's staff and head of a new incident, and the IT section too if it is a cyberattack."""
     charges, staff, text = Assignment.objects.as_of(on), holders([Role.OFFICE], on), _text(incident)
     offices = charges.filter(role=Role.OFFICE, stands_in_for=None).values("department")
     heads = charges.filter(role=Role.HEAD, department__in=offices).values("user")
@@ -29,14 +32,20 @@ def alert_office(incident: Incident, on: date, actor: Actor, *, is_accepted: boo
 
 
 def alert_it(incident: Incident, on: date, informed: list[Actor]) -> None:
-    """It may not open the incident, so the notice says whom to call."""
+    """Notify the IT staff who are not in `informed` of a suspected cyberattack.
+
+    They may not open the incident, so the message tells them to call the privacy office.
+    """
     text = _text(incident) + localize("不正アクセス等のおそれがあります。直ちに情報公開課に連絡してください。")
     for user in (one for one in holders([Role.IT], on) if one not in informed):
         tell(user, mailable(text))
 
 
 def alert_owner(measure: Measure, on: date, actor: Actor) -> None:
-    """The department that was given a measure may know nothing of the incident."""
+    """Notify a department's staff that it was assigned a preventive measure, unless the measure is already done.
+
+    The department may know nothing of the incident.
+    """
     due = f"期限：{format_date(measure.due_on)}" if measure.due_on else ""
     staff = holders([Role.CLERK, Role.HEAD, Role.IT], on, measure.owner) if measure.owner else []
     text = f"{measure.outside_name}（再発防止策）の担当課になりました。{due}"

@@ -1,4 +1,4 @@
-"""Which of its contract's companies an incident belongs to."""
+"""Finds which company an incident belongs to, when its outsourcing contract has had several over time."""
 
 from collections.abc import Iterable, Sequence
 
@@ -14,7 +14,10 @@ from registry.records.register.current_names import names_of
 
 
 def period_of_incident(incident: Incident, periods: Sequence[CompanyPeriod]) -> CompanyPeriod | None:
-    """Where nobody chose the company, the incident's partner decides, and then its day."""
+    """Return the contract's company period that the incident belongs to, or None.
+
+    If no company was chosen, the period is found by the incident's partner and then by its date.
+    """
     if incident.contract_version_id:
         return period_with(periods, incident.contract_version_id)
     named = [period for period in periods if _names_partner(period, incident.partner)]
@@ -22,7 +25,10 @@ def period_of_incident(incident: Incident, periods: Sequence[CompanyPeriod]) -> 
 
 
 def contract_of(incident: Incident) -> OutsourcingVersion | None:
-    """Return its company's sheet as it was when the incident occurred, or else that company's last sheet."""
+    """Return the outsourcing record of the incident's company that was in force when the incident occurred.
+
+    Fall back to that company's latest record. Return None if the incident has no contract.
+    """
     if incident.outsourcing_id is None:
         return None
     versions = OutsourcingVersion.objects.filter(outsourcing=incident.outsourcing_id, valid_from__isnull=False)
@@ -37,7 +43,7 @@ def contract_of(incident: Incident) -> OutsourcingVersion | None:
 
 
 def lacks_subcontractor(incident: Incident) -> bool:
-    """Return whether it happened at a subcontractor whom no sheet of its company names."""
+    """Return whether the incident happened at a subcontractor that none of its company's outsourcing records lists."""
     if incident.actor != ActorKind.SUBCONTRACTOR or incident.outsourcing_id is None:
         return False
     versions = OutsourcingVersion.objects.filter(outsourcing=incident.outsourcing_id, valid_from__isnull=False)
@@ -49,7 +55,7 @@ def lacks_subcontractor(incident: Incident) -> bool:
 
 
 def require_one_company(incident: Incident) -> None:
-    """Raise ValidationError where the chosen company and the partner are two of the contract's companies."""
+    """Raise ValidationError if the incident's partner is one of the contract's companies, but not the chosen one."""
     if not incident.contract_version_id or incident.actor == ActorKind.SUBCONTRACTOR:
         return
     periods = periods_of(incident.outsourcing_id)
@@ -59,7 +65,10 @@ def require_one_company(incident: Incident) -> None:
 
 
 def without_other_companies(incidents: Iterable[Incident], subject: object) -> list[Incident]:
-    """Leave out the incidents that reach a sheet or a partner only through another company's period."""
+    """Drop the incidents that are linked to `subject` only through another company's period of the same contract.
+
+    `subject` is an outsourcing record or a partner. For anything else, all incidents are kept.
+    """
     incidents = list(incidents)
     periods = company_periods(incident.outsourcing_id for incident in incidents)
     return [

@@ -1,4 +1,4 @@
-"""Finds the incidents whose report a coming meeting waits for."""
+"""Finds the incidents that are on the agenda of an upcoming council meeting and still need a report for it."""
 
 from collections.abc import Callable
 
@@ -10,16 +10,22 @@ _SOURCES: dict[str, Callable[[], QuerySet]] = {}
 
 
 def register_agenda_items(without_paper: Callable[[], QuerySet]) -> None:
-    """The councils import this app, so they supply their open items, each with its `incident` and `due_on`."""
+    """Register the function that returns the open agenda items with no meeting paper.
+
+    Each item must have `incident` and `due_on`. The councils app imports this one, so it has to supply the function.
+    """
     _SOURCES["items"] = without_paper
 
 
 def items_without_report() -> QuerySet:
-    """Return the outer incident's agenda items that have neither a paper nor an issued report, the nearest first."""
+    """Return a subquery of the outer incident's agenda items with no meeting paper or issued report, nearest first."""
     issued = Statement.objects.issued().filter(incident=OuterRef("incident"), kind=StatementKind.COUNCIL_REPORT)
     return _SOURCES["items"]().filter(~Exists(issued), incident=OuterRef("pk"))
 
 
 def report_due_on() -> Subquery:
-    """Select that meeting's 資料の期限, or else its day. It is null for an incident that owes no report."""
+    """Return a subquery for the date on which the outer incident's report to the council is due, or null if none is.
+
+    This is the meeting's deadline for papers (資料の期限), or else the meeting date.
+    """
     return Subquery(items_without_report().values("due_on")[:1])

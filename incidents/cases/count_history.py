@@ -1,4 +1,6 @@
-"""Tells a change of 件数・人数 in an incident's history as one line, though its rows are replaced and not edited."""
+"""Shows a change to an incident's counts (件数・人数) as one history line, although count rows are replaced, not
+edited.
+"""
 
 from dataclasses import replace
 
@@ -14,7 +16,9 @@ def subject_of(row: Quantity) -> str:
 
 
 def with_count_changes(entries: list[changes.HistoryEntry], incident: Incident) -> list[changes.HistoryEntry]:
-    """Put the figures before and after each request in place of the removal of single rows."""
+    """Return the history entries with changes to single count rows replaced by the counts before and after each
+    request.
+    """
     trail = list(Quantity.history.filter(incident=incident).order_by("history_id"))
     removals = tuple(subject_of(written.instance) for written in trail)
     found = []

@@ -1,4 +1,4 @@
-"""Tidies the lines of an incident's history, so that each tells what a person did."""
+"""Cleans up an incident's history entries for display, so that each line describes what a person did."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -10,18 +10,24 @@ _POSITION = "順"
 
 
 def tidied(entries: Sequence[HistoryEntry]) -> Iterator[HistoryEntry]:
-    """Yield the lines, the newest first as they come. One click often writes under several actions."""
+    """Yield the history entries for display, newest first, relabelled and without empty edits.
+
+    One HTTP request often writes under several actions, so entries are cleaned up per request.
+    """
     for request, group in groupby(entries, key=lambda entry: entry.after.request_id):
         lines = [_worded(entry) for entry in group]
         if request:
             lines = [line for line in lines if not _is_empty_edit(line)] or lines
-            # A new draft is written once more at the end of its click, when it takes the facts.
+            # A new draft is saved again at the end of its request, when the facts are copied in. List it as the oldest.
             lines.sort(key=lambda line: line.action == "draft_statement")
         yield from lines
 
 
 def without_repeats(entries: Sequence[HistoryEntry]) -> Iterator[HistoryEntry]:
-    """A step that both makes and fills a paper's dispatch has written it twice."""
+    """Yield the history entries, skipping one that has no changes and repeats the same row, action and request.
+
+    A step that both creates and fills in a document's dispatch writes it twice.
+    """
     seen = set()
     for entry in entries:
         step = (entry.after.request_id, entry.action, entry.subject, entry.row.pk)
@@ -31,13 +37,19 @@ def without_repeats(entries: Sequence[HistoryEntry]) -> Iterator[HistoryEntry]:
 
 
 def _is_empty_edit(entry: HistoryEntry) -> bool:
-    """A new share or count has no changed field, and only its subject tells of it."""
+    """Return whether the history entry is an edit with no changed field, reason or subject.
+
+    An added department or count also has no changed field, but it has a subject.
+    """
     is_bare = entry.action in ("word_incident", "confirm_account", "edit_incident") and not entry.subject
     return is_bare and not (entry.changes or entry.typed_reason)
 
 
 def _worded(entry: HistoryEntry) -> HistoryEntry:
-    """One action decides the publication and later corrects it. Lines that only make room are not told."""
+    """Return the history entry adjusted for display, without duplicate subjects or incidental changes of position.
+
+    The same action decides a publication and later corrects it, so a correction gets its own label.
+    """
     if entry.action == "decide_publication" and entry.typed_reason and getattr(entry.before, "published_on", None):
         entry = replace(entry, action_label="事故の公表内容の訂正")
     if not entry.action.startswith("move_"):

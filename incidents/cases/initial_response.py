@@ -1,4 +1,4 @@
-"""事故の初動: what a department does at once, before it reports."""
+"""The initial response to an incident (初動): what a department does immediately, before it reports."""
 
 from datetime import date
 
@@ -14,12 +14,15 @@ _STEPS = """情報公開課に電話で連絡する。
 
 
 def standard_response() -> dict[str, str]:
-    """What holds until the municipality has entered its own."""
+    """Return the default telephone number and initial response steps, used until the municipality enters its own."""
     return {"telephone": current().telephone, "steps": localize(_STEPS)}
 
 
 def first_hour(user: User, day: date) -> ResponsePolicy | None:
-    """The municipality's own steps, or the standard ones. They lead to the office, which therefore sees none."""
+    """Return the initial response policy in force on `day`, or an unsaved default one.
+
+    Return None for the privacy office's staff, because the steps tell the reader to call that office.
+    """
     if Role.OFFICE in user.roles_today:
         return None
     return ResponsePolicy.objects.as_of(day).first() or ResponsePolicy(**standard_response())

@@ -1,6 +1,6 @@
-"""What outlives an incident's closing: its measures, what a 確報 left unknown, and its publication.
+"""Commitments that outlast an incident's closing: measures, unknown items in a final report (確報), and publication.
 
-The tasks, the incident's page and its closing read the same rows.
+The home page tasks, the incident's page and the closing page all read the same rows.
 """
 
 from collections.abc import Iterator
@@ -21,7 +21,10 @@ from nerima_core.organization.models import User
 
 
 class Promise(NamedTuple):
-    """One line of what is still open; `url` leads to its form, if the user may open that."""
+    """One outstanding commitment of an incident, for display.
+
+    `url` leads to its form, or is empty if the user has none.
+    """
 
     words: str
     owner: str
@@ -31,7 +34,10 @@ class Promise(NamedTuple):
 
 
 def unknown_items() -> QuerySet[StatementSection]:
-    """The items that the last 確報 under a law leaves open: by a tick, or where none was offered by their words."""
+    """Return the sections that an incident's latest final report (確報) under each law left as unknown.
+
+    A section counts if it has a follow-up date, or if its text says that it is unknown or still open.
+    """
     finals = Statement.objects.sent().filter(kind=StatementKind.FINAL)
     later = finals.filter(incident=OuterRef("incident"), law=OuterRef("law"), pk__gt=OuterRef("pk"))
     last = finals.filter(~Exists(later)).exclude(incident__in=disposed_incidents().values("document"))
@@ -42,7 +48,10 @@ def unknown_items() -> QuerySet[StatementSection]:
 
 
 def promises_of(incident: Incident, user: User, *, has_final: bool = True) -> Iterator[Promise]:
-    """`has_final` saves a query for a caller who knows that there is no 確報."""
+    """Yield the incident's outstanding commitments: measures, additions to a final report (確報), and publication.
+
+    Pass `has_final=False` to save a query if the incident is known to have no final report.
+    """
     own = rules.permitted(Measure.objects.filter(pk=OuterRef("pk")), user, "report_measure")
     for row in incident.measures.promised().select_related("department").annotate(is_own=Exists(own)):
         owner, url = row.owner.name if row.owner else "", row.get_absolute_url() if row.is_own else ""

@@ -1,4 +1,7 @@
-"""One event may touch the data of several 実施機関. Each has its own incident, with its own reports and clock."""
+"""Helpers for an event that affects the data of several organs (実施機関).
+
+Each organ has its own incident, with its own reports and deadlines.
+"""
 
 from collections.abc import Sequence
 
@@ -18,12 +21,15 @@ def organ_of(department: Department) -> str:
 
 
 def organs_of(incident: Incident) -> list[str]:
-    """Return the 実施機関 that hold its data. The first one signs its papers."""
+    """Return the names of the organs (実施機関) that hold the incident's data. The first one signs its documents."""
     return list(dict.fromkeys(holder.organ for holder in holders_of([incident.pk])[incident.pk] if holder.organ))
 
 
 def added_from_other_organ(incident: Incident, shared: Sequence[Shared]) -> Department | None:
-    """Return the department by which these 所管 would bring a further 実施機関 into the incident."""
+    """Return the first department in `shared` that would add another organ (実施機関) to the incident, or None.
+
+    Moving the whole incident to one other organ does not count as adding.
+    """
     names = [share.name for share in shared if share.part != Part.SUPERVISES]
     if len(names) < 2:
         return None

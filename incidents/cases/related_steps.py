@@ -1,4 +1,7 @@
-"""The steps and links of an incident that come from other cases: its origins, other 実施機関, and its 横展開."""
+"""An incident's steps and links that involve other cases.
+
+These are its source cases, other organs' (実施機関) incidents, its contract and its inquiries to departments (横展開).
+"""
 
 from collections.abc import Collection, Iterator
 
@@ -17,7 +20,10 @@ from nerima_core.web.steps import Button, PendingEvent, Step, StepLink
 
 
 def with_related(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
-    """Most incidents have no related case. These annotations save the queries for them."""
+    """Annotate the incidents with the dates and existence of related cases.
+
+    Most incidents have no related case, so this saves the queries for them.
+    """
     return with_origin_days(incidents).annotate(
         council_report_due_on=report_due_on(),
         has_related=Exists(Incident.objects.filter(related_to=OuterRef("pk"))),
@@ -42,7 +48,7 @@ def earlier_day_steps(incident: Incident, may: Collection[str]) -> Iterator[Step
 
 
 def other_organ_steps(incident: Incident, duties: Duties, may: Collection[str]) -> Iterator[Step]:
-    """Point out a reportable incident whose 所管 belong to several 実施機関."""
+    """Yield an optional step to register a separate incident if a reportable one involves several organs (実施機関)."""
     if "report_related_incident" not in may or not duties.found or incident.status == IncidentStatus.CLOSED:
         return
     others = "、".join(organs_of(incident)[1:])
@@ -53,7 +59,9 @@ def other_organ_steps(incident: Incident, duties: Duties, may: Collection[str]) 
 
 
 def subcontractor_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
-    """Point out a subcontractor whom the ward may never have allowed."""
+    """Yield an optional step to check the ward's consent if the incident's subcontractor is not in the contract's
+    records.
+    """
     if "close_incident" in may and lacks_subcontractor(incident) and (sheet := contract_of(incident)):
         note = (
             f"外部委託記録票に、{incident.actor_words}の記載が見つかりません。"

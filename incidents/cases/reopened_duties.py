@@ -1,4 +1,6 @@
-"""Finds the ended incidents that owe something again, and the published yearly tables that no longer hold."""
+"""Finds closed or cancelled incidents that have outstanding duties again, and published yearly tables that are
+outdated.
+"""
 
 from collections.abc import Iterator
 from datetime import date
@@ -40,12 +42,17 @@ _CASES_AT_ONCE = 200
 
 
 def to_judge() -> Q:
-    """Select all but the ended incidents that owed nothing last night and have not changed since."""
+    """Return a filter for the incidents whose duties must be evaluated.
+
+    It skips only closed or cancelled incidents that had no duty at the nightly check and have not changed since.
+    """
     return _UNDER_WAY | ENDED_INCIDENTS.doubtful()
 
 
 def outdated(tables: QuerySet[YearlyTable]) -> list[YearlyTable]:
-    """Return the published ones whose year the accounts now tell differently, or whose facts have changed."""
+    """Return the published yearly tables whose rows would now read differently, or whose incidents'
+    facts have changed.
+    """
     return [
         table
         for table in tables
@@ -60,7 +67,7 @@ def _has_changed_facts(table: YearlyTable) -> bool:
 
 
 def _owing_incidents(day: date) -> Iterator[Incident]:
-    municipality.current()  # its settings are among the facts
+    municipality.current()  # query the settings, so that the recheck notices when they change
     ended = Incident.objects.exclude(_UNDER_WAY)
     for cases in batched(may_owe(ended) | watched(ended), _CASES_AT_ONCE):
         logs = logs_of(tuple(case.pk for case in cases))
@@ -72,7 +79,7 @@ def _owing_incidents(day: date) -> Iterator[Incident]:
 
 
 def _outdated_tables(day: date) -> list[YearlyTable]:
-    municipality.current()  # its words are in the table
+    municipality.current()  # query the settings, because the table prints terms from them
     return outdated(YearlyTable.objects.all())
 
 
@@ -83,7 +90,10 @@ def _of_papers(keys: QuerySet) -> Q:
 
 
 def _years_since_occurrence(reach: Reach, written: QuerySet) -> Q:
-    """An incident counts in the year of its occurrence, and its reports in that year or a later one."""
+    """Return a filter for the fiscal years that the writes may affect: the earliest affected incident's and all later.
+
+    An incident counts in the year it occurred, and its reports in that year or a later one.
+    """
     states = Incident.history.filter(reach(written))
     days = [occurred_on.start or date.min for occurred_on in states.values_list("occurred_on", flat=True)]
     if not days:
@@ -107,7 +117,7 @@ _REACHES: dict[type[Model], Reach] = {
     StatementSection: lambda written: _of_papers(written.values("statement")),
     Dispatch: lambda written: _of_papers(written.filter(kind=Statement.PAPER_KIND).values("row")),
 }
-# For rows that have a `fiscal_year`.
+# The same mapping for rechecks of rows that have a `fiscal_year`.
 YEAR_REACHES: dict[type[Model], Reach] = {
     model: partial(_years_since_occurrence, reach) for model, reach in _REACHES.items()
 }

@@ -1,4 +1,4 @@
-"""発生元: the words by which offices say whose incident it was."""
+"""Maps the terms that offices use for the party where an incident originated (発生元) to an `ActorKind`."""
 
 from incidents.models import ActorKind
 from nerima_core.common.municipality import KINDS
@@ -30,12 +30,16 @@ _PARTNERS: dict[str, list[str]] = {
 
 
 def named(words: str) -> ActorKind | None:
-    """The kind that the words name, in any width; None for other words."""
+    """Return the kind of responsible party that the text names, ignoring character width, or None if it is unknown."""
     return _BY_KEY.get(name_key(words))
 
 
 def possible_makers(actor: str, *, names_contractor: bool = False) -> list[str]:
-    """Return who can have made a contact about an incident of this 発生元; nobody where only the ward is involved."""
+    """Return the kinds of party that may have contacted someone about an incident that originated with `actor`
+    (発生元).
+
+    Return an empty list if only the ward is involved.
+    """
     partners = _PARTNERS.get(actor, [])
     if names_contractor and actor in (ActorKind.WARD, ActorKind.RECIPIENT):
         partners = [ActorKind.CONTRACTOR, ActorKind.OPERATOR, *partners]

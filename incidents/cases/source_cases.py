@@ -1,4 +1,4 @@
-"""The cases that lead to an incident, such as a complaint. One of them may show that it was known earlier."""
+"""The cases that lead to an incident, such as a complaint. Their dates may show that the incident was known earlier."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -13,7 +13,10 @@ from nerima_core.common.wareki import format_date
 
 @dataclass(frozen=True)
 class Origin:
-    """A kind of such a case. `knowing_field` is the incident's day of knowing that its `day_field` speaks to."""
+    """A kind of case that can lead to an incident, such as a complaint.
+
+    `day_field` is that case's date. `knowing_field` is the incident's "date known" field that the date can correct.
+    """
 
     rows: QuerySet[Any]
     incident_field: str
@@ -33,7 +36,7 @@ class Origin:
         return self.rows.filter(**{self.incident_field: incident}).order_by(self.day_field)
 
 
-# The apps above add theirs while they start.
+# Higher-level apps append their own kinds at startup.
 ORIGINS = [Origin(SpreadAnswer.objects.all(), "found", "answered_on", "横展開の回答日", "department_knew_on")]
 
 
@@ -50,7 +53,7 @@ class EarlierDay(NamedTuple):
 
 
 def with_origin_days(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
-    """Read the first day of each kind with the incident, which saves a query for each."""
+    """Annotate the incidents with the earliest date of each kind of source case, which saves a query per kind."""
     days = {origin.annotation: Subquery(origin.of(OuterRef("pk")).values(origin.day_field)[:1]) for origin in ORIGINS}
     annotated: QuerySet[Incident] = incidents.annotate(**days)
     return annotated
@@ -66,7 +69,10 @@ def first_day(incident: Incident, origin: Origin) -> date | None:
 
 
 def earlier_day(incident: Incident) -> EarlierDay | None:
-    """Return the first day of an origin that lies before day 1 and that the office has not dismissed."""
+    """Return the earliest source case date that precedes the date the incident became known, or None.
+
+    Dates that the office has dismissed are ignored.
+    """
     counted_from = knowing(incident).day
     found = []
     for origin in ORIGINS:
@@ -79,7 +85,10 @@ def earlier_day(incident: Incident) -> EarlierDay | None:
 
 
 def _first_undismissed_day(incident: Incident, origin: Origin) -> date | None:
-    """The incident holds only the day that was dismissed last, and its history the others."""
+    """Return the earliest date among the incident's source cases of this kind that was never dismissed, or None.
+
+    The incident stores only the last dismissed date, so the others are read from its history.
+    """
     dismissed = Incident.history.filter(id=incident.pk, dismissed_knowing_on__isnull=False)
     rows = origin.of(incident).exclude(**{f"{origin.day_field}__in": dismissed.values("dismissed_knowing_on")})
     day: date | None = rows.values_list(origin.day_field, flat=True).first()

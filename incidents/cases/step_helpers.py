@@ -1,4 +1,4 @@
-"""What all steps of an incident are made of: their buttons, their links, and the state of a paper."""
+"""Shared helpers that build an incident's steps: their buttons, their links and the status of their documents."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
@@ -32,12 +32,12 @@ _INTERIM = "続報"
 
 
 def tab_url(incident: Incident, tab: str) -> str:
-    """One tab of the incident's page."""
+    """Return the URL of one tab of the incident's page."""
     return f"{incident.get_absolute_url()}?tab={tab}"
 
 
 def paper_url(incident: Incident, statement: Statement) -> str:
-    """The incident's page with this paper beside the steps."""
+    """Return the URL of the incident's page with this document shown beside the steps."""
     return f"{incident.get_absolute_url()}?paper={statement.pk}"
 
 
@@ -47,7 +47,10 @@ def _name_of(paper: Statement) -> str:
 
 @dataclass(frozen=True)
 class StepParts:
-    """An incident with `shares` and `counts`, as it stands today; `may`: the user's actions."""
+    """Base class with the data and helpers for building an incident's steps as of today.
+
+    `incident` must have `shares` and `counts` loaded. `may` contains the actions that the user is permitted.
+    """
 
     incident: Incident
     duties: Duties
@@ -73,7 +76,9 @@ class StepParts:
         return updates_of(self.incident, self.duties, standing=self._standing)
 
     def _after_account(self, button: Button | None, kind: str = "") -> Button | None:
-        """Return the button of something that goes to outsiders, or the account's while that holds it up."""
+        """Return `button`, or a button to confirm the public explanation (対外説明) if that must come first and the
+        user may.
+        """
         if button is None or self._standing.is_ready(kind) or "confirm_account" not in self.may:
             return button
         return account_button(self.incident, self._standing, kind)
@@ -84,7 +89,7 @@ class StepParts:
 
     @property
     def _waiting(self) -> str:
-        """Why a step of the office has no button."""
+        """The note that explains a missing button: the privacy office performs this step."""
         is_accepted = self.incident.status != IncidentStatus.REPORTED
         return localize("情報公開課が行います。" if is_accepted else "受付後に、情報公開課が行います。")
 
@@ -93,14 +98,20 @@ class StepParts:
         return self._links("相違の確認・行わない場合", "waive_update")
 
     def _with_own_rules(self, step: Step) -> Step:
-        """What the national laws do not ask of the assembly, its own ordinance may."""
+        """Add a note to the step that the assembly's own ordinance may require it, if the incident is the assembly's.
+
+        The national Act does not cover the assembly.
+        """
         hint = OUTSIDE_68[Body.ASSEMBLY]
         if hint not in self.duties.scope.outside_68 or self.duties.is_before_the_law:
             return step
         return replace(step, note="。".join(filter(None, [step.note.removesuffix("。"), hint])))
 
     def _undecided(self, title: str, due: date | None = None) -> Step:
-        """A step that nothing is known to ask for."""
+        """Return a placeholder for a step that is not known to be required.
+
+        It is marked as not needed once the reporting duty is ruled out or the incident is closed.
+        """
         if self._is_closed or self.duties.is_before_the_law or (self.duties.questions and not self.duties.unsettled):
             return self._with_own_rules(Step(title, unneeded=True))
         return Step(title, note="報告義務に該当する場合に行います。", due=due)
@@ -109,7 +120,9 @@ class StepParts:
         return [row for row in self.statements if row.status == status and row.kind in kinds and row.law == law]
 
     def _sent(self, title: str, day: date, kinds: Collection[str], law: str = "") -> Step:
-        """Lead to the last paper, and to each 続報 that has followed a 速報."""
+        """Return a completed step that links to the last document sent and to each follow-up (続報) to a prompt report
+        (速報).
+        """
         sent = [row for row in self._papers(PaperStatus.ISSUED, kinds, law) if row.sent_on]
         links = []
         for row in [row for row in sent if not row.is_interim_report][-1:]:
@@ -123,7 +136,10 @@ class StepParts:
         return StepLink(f"発出した{_name_of(paper)}{day}", paper_url(self.incident, paper))
 
     def _begun(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step | None:
-        """Follow a paper that nothing asks for, if the office has begun one. It leads only once it is under way."""
+        """Return the step for a voluntary document that the office has started, or None if there is none.
+
+        The step stays optional until the document is in the approval or sending process.
+        """
         papers = [row for row in self.statements if (row.kind, row.law) == (kind, law)]
         is_under_way = any(row.stage in UNDER_WAY for row in papers)
         if not is_under_way and all(row.status != PaperStatus.DRAFT for row in papers):

@@ -1,4 +1,6 @@
-"""対応の手順 of an incident, from the predicates that its services enforce and from what the user may do."""
+"""Builds an incident's list of steps (対応の手順) from the rules that its services enforce and the
+user's permissions.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -31,7 +33,10 @@ from nerima_core.web.steps import Button, PendingEvent, Step, StepLink
 
 class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
     def steps(self) -> list[Step]:
-        """In the order in which they fall due. A cancelled incident only takes back what was told."""
+        """Return the incident's steps in the order in which they fall due.
+
+        A cancelled incident shows only the reports already sent and the steps that retract what was announced.
+        """
         if self.duties.is_cancelled:
             sent = [step for kind in LEAK_REPORTS for step in self._sent_unasked(kind)]
             return [*sent, *self._follow_ups(), *self._updates(Audience.PERSONS, Audience.PRESS)]
@@ -44,7 +49,7 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         further_reports = list(self._updates(Audience.STATE))
         account = list(self._account())
         new_facts = list(new_fact_steps(self.incident, self.may))
-        if self._is_closed and not closing.done:  # what the law asks for needs the reopening, so that leads
+        if self._is_closed and not closing.done:  # a legal duty needs the incident reopened, so that step comes first
             new_facts = [replace(step, optional=True) for step in new_facts]
             account = [replace(step, optional=True) for step in account]
             further_words = [replace(step, optional=True) for step in further_words]
@@ -74,7 +79,9 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
 
     @property
     def _awaits_the_office(self) -> bool:
-        """Whether a department looks at its report of a plain incident, of which nothing more is asked."""
+        """Whether a department is viewing its own report of a simple incident, which only the office has
+        yet to handle.
+        """
         is_reported = self.incident.status == IncidentStatus.REPORTED
         return is_reported and "accept_incident" not in self.may and looks_plain(self.incident, self.duties)
 
@@ -85,7 +92,9 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         return [Step("受付", note=note, wait=wait), *additions]
 
     def _plain_or_ordinary(self) -> list[Step]:
-        """The one page leads. Accepting by itself begins the ordinary way."""
+        """Return the steps for a simple incident: review and close on one page, or optionally accept for the usual
+        procedure.
+        """
         settle = Button("確認して終了", self._url("settle_incident"))
         ordinary = "直ちに公表する場合や通知文を出す場合は、受付をして通常の手順で進めます。"
         return [
@@ -116,7 +125,7 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         return [StepLink("1画面で確認して終了", self._url("settle_incident"))]
 
     def _of_the_department(self) -> Iterator[Step]:
-        """What the reporting department adds while the office does the rest."""
+        """Yield the reporting department's steps: entering the timeline and the preventive measures."""
         if "edit_timeline" not in self.may or "cancel_incident" in self.may:
             return
         yield Step(
@@ -143,10 +152,10 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         links = self._links("発覚日を入力", "edit_incident") if duties.lacks_the_day else []
         if not duties.unsettled and not needs_review(duties):
             return Step(title, done=True, note=_applying(duties.found), links=[*details, *links])
-        # A report that is owed already does not wait for the other heads.
+        # A report or notice that is already required does not wait for the remaining criteria (号) to be judged.
         is_urgent = duties.notice.is_open or any(one.kind == StatementKind.PROMPT for one in duties.running)
         step = Step(title, optional=is_urgent or self._is_closed, links=links, button=self._judge("報告義務を判定"))
-        if needs_review(duties):  # a paper that came first would be voided by the new answers
+        if needs_review(duties):  # new answers would invalidate a document that was prepared first
             return replace(step, note=review_note(duties), optional=self._is_closed)
         if wait := wait_for_facts(duties):
             optional = step.optional or self._cannot_wait
@@ -160,14 +169,14 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
 
     @property
     def _cannot_wait(self) -> bool:
-        """Whether something is due that must not wait for facts which may stay unknown for weeks."""
+        """Whether a report or publication is due that must not wait for facts that may stay unknown for weeks."""
         return self.duties.lacks_guideline_report or self._is_due_to_publish
 
     def _severity(self) -> Iterator[Step]:
         if (severity := self.duties.severity) is None:
             return
         if severity.is_serious is None and any(head.law == Law.MY_NUMBER for head in self.duties.undecided):
-            return  # the questions about the duties usually settle it
+            return  # the answers on the reporting duty usually decide the severity
         words = {True: "重大事故に該当します。評価書の修正と提出が必要です。", False: "重大事故に該当しません。"}
         is_done = severity.is_serious is not None
         yield Step(
@@ -185,7 +194,7 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
             yield account_step(self.incident, self._standing, must_review=must_review)
 
     def _updates(self, *audiences: Audience) -> Iterator[Step]:
-        """Yield a step for each of these audiences that has not heard of a change."""
+        """Yield a step for each of these audiences that has not been informed of a change in the facts."""
         if "waive_update" not in self.may:
             return
         for update in self._owed_updates:
@@ -209,7 +218,7 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
             yield replace(step, links=[*step.links, *calls, *self._waiver_links])
 
     def _council_report(self) -> Iterator[Step]:
-        """Ask for the paper while the incident is on a coming agenda without one."""
+        """Yield the step to write the report to the council, if the incident is on an upcoming agenda without one."""
         due = getattr(self.incident, "council_report_due_on", None)
         if due is None or "confirm_account" not in self.may:
             return
@@ -226,7 +235,8 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
     def _closing(self) -> Step:
         incident, title = self.incident, "終了"
         if self._is_closed:
-            # A case that came closed from a table was never judged here.
+            # An incident that was imported as closed has no answers on the reporting duty, so it is not asked to
+            # reopen.
             if self.duties.open_points and any(question.answer for question in self.duties.questions):
                 note = f"終了していますが、つぎの対応が必要です：{'、'.join(self.duties.open_points)}"
                 return Step("対応の再開", note=note, button=self._button("対応中に戻す", "reopen_incident"))

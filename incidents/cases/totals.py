@@ -53,7 +53,9 @@ def _without_label(figure: Figure) -> Figure:
 
 
 def _added_places(figures: list[Figure], unit: str) -> list[int]:
-    """Return the indexes of the figures that a sum in `unit` would add."""
+    """Return the indexes of the figures in `unit` that count toward a sum: not gross figures and not
+    breakdown parts.
+    """
     return [
         place
         for place, figure in enumerate(figures)
@@ -67,7 +69,7 @@ def _mark(figures: list[Figure], places: Sequence[int]) -> None:
 
 
 def _mark_subtotal_parts(figures: list[Figure], unit: str) -> None:
-    """Mark the figures that stand directly before or after a named total and add up to it."""
+    """Mark as breakdown parts the figures directly before or after a named subtotal that add up to it, in place."""
     for whole in _added_places(figures, unit):
         if is_total(figures[whole]) or not is_named_total(figures[whole]) or figures[whole].is_breakdown:
             continue
@@ -93,7 +95,11 @@ def _mark_total_parts(figures: list[Figure], unit: str) -> None:
 
 
 def _find_total(figures: list[Figure], places: list[int]) -> int | None:
-    """Return the index of the figure that is called the total, or of the only unnamed one if it is the others' sum."""
+    """Return the index of the figure labelled as the total, or of the only unlabelled one if it is the sum of the
+    others.
+
+    Return None if no total needs marking. Raise ValueError if several totals contradict each other.
+    """
     labelled = [place for place in places if is_total(figures[place])]
     if len(labelled) == 1:
         return labelled[0]

@@ -1,4 +1,4 @@
-"""The demo ward's incidents, their papers and their publication.
+"""Demo data: the demo ward's incidents, their documents and their publication.
 
 Start at `demo.py`.
 """

@@ -1,4 +1,4 @@
-"""Which laws an incident is judged under: those of the bodies that hold its data, or those it was closed under."""
+"""Decides which laws apply to an incident: those of the bodies that hold its data, or those it was closed under."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -11,10 +11,12 @@ from nerima_core.common.regime import Body
 
 @dataclass(frozen=True)
 class Scope:
-    """`outside_68`: why 法第68条 is not among `laws`.
+    """The laws under which an incident's duties are judged.
 
-    `is_legacy`: the incident was closed by a release that asked 法第68条 of every body, knew no report under the
-    guideline, and let 不開示情報 excuse every notice. It keeps that result until it is reopened.
+    `outside_68` explains why Article 68 of the Act (法第68条) is not among `laws`.
+    `is_legacy` means that the incident was closed by a release that applied 法第68条 to every body, had no report under
+    the guideline, and let non-disclosure information (不開示情報) excuse every notice. The incident keeps that result
+    until it is reopened.
     """
 
     laws: tuple[Law, ...]
@@ -23,7 +25,10 @@ class Scope:
 
 
 def scope_of(incident: Incident, holders: Iterable[Holder], *, is_answered: bool) -> Scope:
-    """`is_answered` tells an incident that was closed here from one that was imported as closed."""
+    """Return the laws that apply to the incident, given the bodies that hold its data.
+
+    `is_answered` distinguishes an incident that was closed in this system from one that was imported as closed.
+    """
     is_closed = incident.status == IncidentStatus.CLOSED
     if is_closed and is_answered and not incident.closed_under:
         return Scope(LAWS_OF[Body.ORDINARY], is_legacy=True)
@@ -36,5 +41,5 @@ def scope_of(incident: Incident, holders: Iterable[Holder], *, is_answered: bool
 
 
 def read_scope(incident: Incident, *, is_answered: bool) -> Scope:
-    """As `scope_of`, in one query."""
+    """Load the holders of the incident's data in one query, and return the laws that apply to it."""
     return scope_of(incident, holders_of([incident.pk])[incident.pk], is_answered=is_answered)

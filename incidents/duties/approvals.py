@@ -1,4 +1,4 @@
-"""The papers of incidents that wait for the approval of the office's head."""
+"""Finds the draft incident documents that await approval by the privacy office's head."""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -13,7 +13,10 @@ from nerima_core.web.tasks.keys import approval_key
 
 
 def awaited_approvals(source: TaskSource, case: Incident, kinds: Collection[str], law: str = "") -> list[str]:
-    """Return the keys of the tasks to approve such drafts. Only the head has them, so nobody else pays the query."""
+    """Return the keys of the approval tasks for the incident's drafts of these kinds under `law`.
+
+    Only the office's head has such tasks, so other users get an empty list without a query.
+    """
     if source.head_action not in source.actions:
         return []
     papers = source.shared("incidents' papers to approve", _papers_to_approve)

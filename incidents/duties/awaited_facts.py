@@ -1,4 +1,7 @@
-"""What a department's home asks while a head is 確認中. It is read in the query of the incidents themselves."""
+"""The details of a department's task to supply facts while a reporting criterion (号) is unconfirmed (確認中).
+
+They are loaded as annotations on the incident query.
+"""
 
 from datetime import date, timedelta
 
@@ -23,7 +26,10 @@ def with_awaited_facts(incidents: QuerySet) -> QuerySet:
 
 
 def awaited_words(incident: Incident) -> str:
-    """Return nothing while the office has yet to read the department's answer."""
+    """Return a text that names the reporting criterion that awaits facts from the department, or "" if there is none.
+
+    It is also "" while the office has not read the department's answer. Needs `with_awaited_facts`.
+    """
     facts = vars(incident)
     if incident.status != IncidentStatus.OPEN or not facts["first_unknown"] or facts["has_sent_facts"]:
         return ""
@@ -32,7 +38,10 @@ def awaited_words(incident: Incident) -> str:
 
 
 def awaited_by(incident: Incident) -> date | None:
-    """Return the last day of the 速報, unless another head has made that owed already."""
+    """Return the date by which the department should supply facts: the last day for the prompt report (速報).
+
+    Return None if the start date is unknown, or if another criterion already makes that report required.
+    """
     known = knowing(incident)
     first = known.reportable_on or known.day
     if first is None or vars(incident)["has_found_head"]:

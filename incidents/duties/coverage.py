@@ -1,4 +1,4 @@
-"""What a notice or a report covers, and which of the present facts lie beyond it."""
+"""Compares the facts that a notice or report covered with an incident's current facts."""
 
 import re
 import unicodedata
@@ -15,10 +15,12 @@ _MY_NUMBER = re.compile("個人番号|マイナンバー")
 
 @dataclass(frozen=True)
 class Coverage:
-    """What the law's duties need of a case's facts at one moment; stored as `FactRecord.coverage`.
+    """A snapshot of the incident facts that matter for its legal duties, stored as `FactRecord.coverage`.
 
-    `counts`: what was affected, by unit; `certainty`: of the persons. `heads`: codes. `recipients`: of a notice that
-    went to some persons only; `reach`: their group. `is_cancelled`: the incident was, so a report is its withdrawal.
+    `counts`: the affected quantities by unit. `certainty`: how certain the number of persons is.
+    `heads`: the codes of the reporting criteria (号) that apply.
+    `recipients`: the number of persons, for a notice that went to only some. `reach`: the group that they belong to.
+    `is_cancelled`: the incident was cancelled, so a report withdraws it.
     """
 
     counts: Mapping[str, int] = field(default_factory=dict)
@@ -39,7 +41,7 @@ class Coverage:
 
     @property
     def laws(self) -> set[Law]:
-        """Those of its heads."""
+        """The laws that the snapshot's reporting criteria (号) belong to."""
         return {BY_CODE[code].law for code in self.heads}
 
 
@@ -63,7 +65,7 @@ def coverage_of(incident: Incident, quantities: Iterable[Quantity], heads: Itera
 
 
 def names_my_number(text: str) -> bool:
-    """Whether a list of items has 個人番号, by either name."""
+    """Return whether a list of data items mentions the My Number, as 個人番号 or マイナンバー."""
     return bool(_MY_NUMBER.search(text))
 
 
@@ -73,7 +75,7 @@ def items_in(text: str) -> list[str]:
 
 
 def counts_of(figures: Iterable[Quantity]) -> dict[str, int]:
-    """The known figures, summed by unit."""
+    """Return a dict from unit to the sum of the known figures. Gross figures (延べ) count as a separate unit."""
     counts: dict[str, int] = {}
     for figure in figures:
         if figure.value:
@@ -83,7 +85,11 @@ def counts_of(figures: Iterable[Quantity]) -> dict[str, int]:
 
 
 def growth(before: Mapping[str, int], now: Mapping[str, int]) -> dict[str, int]:
-    """By unit, how many more there are. A unit that is added beside a known one only counts the same people anew."""
+    """Return a dict from unit to the increase in its count, for the units that grew.
+
+    A new unit beside an existing one only recounts the same people, so it is ignored. If no unit is shared, return the
+    new counts that exceed every old one.
+    """
     shared = [unit for unit in now if unit in before]
     if not shared:
         return {unit: value for unit, value in now.items() if value > max(before.values(), default=0)}
@@ -91,19 +97,23 @@ def growth(before: Mapping[str, int], now: Mapping[str, int]) -> dict[str, int]:
 
 
 def has_grown(before: Coverage, now: Coverage) -> bool:
-    """Whether there are more persons or items."""
+    """Return whether a count has increased or data items were added between the two snapshots."""
     return bool(growth(before.counts, now.counts) or has_new_items(before, now))
 
 
 def report_gap(last: Coverage, now: Coverage, law: Law) -> str:
-    """What the last report under `law` did not tell the Commission; "" where it told all."""
+    """Describe the increases, items and criteria that the last report under `law` did not cover, or
+    return "" if none.
+    """
     heads = [BY_CODE[code].article for code in now.heads if code not in last.heads and BY_CODE[code].law == law]
     more = in_words(growth(last.counts, now.counts))
     return "、".join(filter(None, [more and f"増加した{more}", _added_words(last, now), *heads]))
 
 
 def report_changes(last: Coverage, now: Coverage, law: Law) -> str:
-    """`report_gap`, and what the last report told and is no longer so."""
+    """Describe all changes since the last report under `law`, both additions and what is no longer true,
+    or return "".
+    """
     if last.is_cancelled or now.is_cancelled:
         return "" if last.is_cancelled == now.is_cancelled else "事故の取消し" if now.is_cancelled else "事故の復元"
     gone = [BY_CODE[code].article for code in last.heads if code not in now.heads and BY_CODE[code].law == law]
@@ -116,7 +126,10 @@ def report_changes(last: Coverage, now: Coverage, law: Law) -> str:
 
 
 def unnamed(notice: Coverage, now: Coverage, laws: Collection[Law]) -> str:
-    """A notice that went out before any head was judged cites no law, and stands for all that bind its data."""
+    """Describe the added data items and the laws that a notice to the persons did not mention, or return "" if none.
+
+    A notice sent before any criterion (号) was judged cites no law, and counts for every law that applies.
+    """
     uncited = [f"{law.label}の対象であること" for law in laws if notice.laws and law not in notice.laws]
     return "、".join(filter(None, [_added_words(notice, now), *uncited]))
 
@@ -131,7 +144,10 @@ def has_other_items(before: Coverage, now: Coverage) -> bool:
 
 
 def _added_words(before: Coverage, now: Coverage) -> str:
-    """Whoever changed the items has said whether one was added. An edit that was taken back added none."""
+    """Describe the data items added between the two snapshots, or return "" if none.
+
+    This relies on the editing user's statement that items were added. An edit that was reverted adds none.
+    """
     is_added = now.item_additions > before.item_additions and now.items != before.items
     return _item_words("追加された", is_added, _marked_items(before, now))
 
@@ -142,7 +158,9 @@ def _removed_words(before: Coverage, now: Coverage) -> str:
 
 
 def _marked_items(before: Coverage, now: Coverage) -> list[str]:
-    """Return the items with a field of their own that only `now` has."""
+    """Return the labels of the flagged data items (My Number, sensitive information) that `now` has and
+    `before` lacks.
+    """
     marked = ["個人番号"] if now.has_my_number and not before.has_my_number else []
     if now.has_special_care and before.has_special_care is False:
         marked.append("要配慮個人情報")

@@ -1,4 +1,6 @@
-"""本人通知の内訳: the persons of an incident in groups, counted from notices, tellings and the exemption."""
+"""Splits an incident's affected persons by notification status (本人通知の内訳), from its notices, contacts and
+exemptions.
+"""
 
 import sys
 from collections.abc import Collection, Sequence
@@ -9,7 +11,7 @@ from incidents.models import Reach
 from incidents.models.quantities import PERSONS, Total
 from nerima_core.common.breach_rules import Law
 
-EXCUSED = "excused"  # the `reach` of an exemption, whose number replaces the last one; 0 excuses nobody
+EXCUSED = "excused"  # the `reach` of an exemption; its number replaces the previous one, and 0 exempts nobody
 _ASSUMED = "人数が減る前の通知を含みます。対象外となった人への通知を数えていないか、確認してください。"
 _LOWERED = (
     "人数が減った分は、通知済みから除いています。不達または通知しない本人が減った場合は、その人数を修正してください。"
@@ -19,17 +21,22 @@ _OUTNUMBERED = "不達または通知しないとして登録した人数が、�
 
 @dataclass(frozen=True)
 class Groups:
-    """`told`, `returned`, `excused` and `owed` add up to `total`, which is None while no 名分 is known.
+    """The numbers of an incident's affected persons by notification status.
 
-    `reached`: told of anything, also if items were added since. `gap`: in words, what the entries so far leave out.
-    `is_assumed`: the count fell while some were owed, and these are taken to have left it.
-    `bound`: in words, a `total` that is only an upper bound, so that `owed` is no number of persons.
+    `told` (notified), `returned` (undelivered), `excused` (exempt) and `owed` (still to be notified) add up to `total`,
+    which is None while the number of persons (名分) is unknown.
+
+    `reached`: persons who received any notice, even if data items were added since.
+    `gap`: a description of what the notices so far leave out.
+    `is_assumed`: the count fell while some were still to be notified, and those are assumed to be the ones removed.
+    `bound`: the text for a `total` that is only an upper bound, in which case `owed` is not an actual number of
+    persons.
     `is_gap_counted`: `gap` says no more than `owed` does.
-    `unaffected`: those among `told` who heard of fewer items, and whom the added ones do not concern.
-    `excused_by_number`: those among `excused` whose number was entered, with the exemption or as returned letters.
-    `is_lowered`: the count fell, and `told` alone fell with it.
-    `is_outnumbered`: it fell below the entered numbers, so the groups cannot be stated.
-    `dropped`: were notified, and are outside `total` since it fell. A further letter may go to them too.
+    `unaffected`: persons in `told` who were notified of fewer items, but whom the added items do not concern.
+    `excused_by_number`: persons in `excused` whose number was entered, with the exemption or as returned letters.
+    `is_lowered`: the count fell, and only `told` was reduced.
+    `is_outnumbered`: the count fell below the entered numbers, so the groups cannot be stated.
+    `dropped`: notified persons who are outside `total` since it fell. A further letter may go to them too.
     """
 
     total: int | None = None
@@ -51,21 +58,29 @@ class Groups:
 
     @property
     def told_of_less(self) -> int:
-        """This includes the unaffected. Their notice lacks a present item, although they are owed no other."""
+        """The number of persons whose notice lacks a data item added since, including those who need no
+        further notice.
+        """
         return max(self.reached - self.told, 0) + self.unaffected if self.total else 0
 
     @property
     def owed_again(self) -> int:
-        """These are among `owed`, and have had a notice of fewer items."""
+        """The number of persons in `owed` who were notified before, but need another notice because
+        items were added.
+        """
         return max(min(self.owed, self.reached - self.told), 0)
 
     def notified_words(self, unit: str) -> str:
-        """Whoever has had a notice was notified, also while an addition is owed."""
+        """Return the display text for the number of persons notified, including those who still need a supplementary
+        notice.
+        """
         again = f"（うち追加の内容が未通知{self.owed_again:,}{unit}）" if self.owed_again else ""
         return f"通知済み{self.told + self.owed_again:,}{unit}{again}"
 
     def remaining_words(self, unit: str) -> list[str]:
-        """Name the groups that are not notified and have somebody in them."""
+        """Return a display text with the count for each non-empty group that is not notified: undelivered, exempt,
+        pending.
+        """
         numbers = {"不達": self.returned, "通知しない": self.excused, "未通知": self.owed - self.owed_again}
         return [f"{name}{number:,}{unit}" for name, number in numbers.items() if number]
 
@@ -83,7 +98,10 @@ class Groups:
         return f"本人{self.total:,}人のうち、{words}。{doubt}"
 
     def why_not(self, reach: str, persons: int | None, own: int = 0) -> str:
-        """A sentence where an entry names more persons than its group has. `own`: those that it counts already."""
+        """Return an error message if an entry's `persons` exceeds the size of the group `reach`, or "" if it fits.
+
+        `own` is the number of persons that the entry already counts.
+        """
         rooms: dict[str, int] = {Reach.TOLD: self.reached + self.dropped, Reach.UNDELIVERED: self.reached}
         rooms |= {Reach.RETURNED: self.returned, Reach.ADDED: self.owed_again + self.dropped if self.owed_again else 0}
         room = rooms.get(reach, self.owed + self.returned + self.excused) + own
@@ -98,14 +116,16 @@ class Groups:
 def groups_of(
     entries: Sequence[Coverage], now: Coverage, laws: Collection[Law], *, is_bounded: bool, unaffected: int = 0
 ) -> Groups:
-    """`entries`: in the order of time. `is_bounded`: the count has an upper limit, so numbers alone can meet it.
+    """Split the affected persons by notification status, by applying `entries` in chronological order.
 
-    `unaffected`: how many need no new notice, because the added items do not concern them.
+    `is_bounded`: the count has an upper limit, so the duty can be met by numbers alone.
+    `unaffected`: how many persons need no new notice, because the added items do not concern them.
     """
     total, groups = now.counts.get(PERSONS), Groups()
     is_numbered = any(one.reach == EXCUSED and one.recipients for one in entries)
     for one in entries:
-        # An entry covers no more than were counted then. Another unit that has not grown counted the same persons.
+        # An entry covers at most the persons counted at its time. If it used another unit that has not grown since, it
+        # covered the same persons.
         uncounted = 0 if growth(one.counts, now.counts) else total or 0
         whole = one.counts.get(PERSONS) or (sys.maxsize if one.recipients else uncounted)
         groups = _moved(groups, one, whole, is_current=not unnamed(one, now, laws), keeps_excused=is_numbered)
@@ -122,7 +142,7 @@ def groups_of(
     left = growth(named | ({PERSONS: total} if total else {}), now.counts)
     if persons := groups.owed + groups.returned:
         left = {PERSONS: persons}
-    # A notice of an earlier release has no `reach`, and stood for everybody where the count was open.
+    # A notice from an earlier release has no `reach`, and covered everybody if the count was undetermined.
     is_for_all = any(not one.reach or (one.reach in (Reach.OWED, EXCUSED) and not one.recipients) for one in current)
     if not left and (is_bounded or is_for_all):
         return replace(groups, is_met=True)
@@ -137,7 +157,10 @@ def groups_of(
 
 
 def _fitted(groups: Groups, total: int, unaffected: int) -> Groups:
-    """Nobody knows who has left a count that fell. The returned and exempt persons keep their entered numbers."""
+    """Return the groups adjusted to add up to `total`.
+
+    If the count fell, it is unknown who was removed, so the undelivered and exempt groups keep their entered numbers.
+    """
     entered = groups.returned + min(groups.excused_by_number, groups.excused)
     room = max(total - entered, 0)
     returned = min(groups.returned, total)
@@ -153,7 +176,10 @@ def _fitted(groups: Groups, total: int, unaffected: int) -> Groups:
 
 
 def _moved(groups: Groups, entry: Coverage, whole: int, *, is_current: bool, keeps_excused: bool) -> Groups:
-    """After one entry. One without a number is for its whole group; one that lacks present items tells nobody."""
+    """Return the notification groups after applying one notice, returned letter or exemption.
+
+    An entry without a number applies to its whole group. One that lacks current data items adds nobody to `told`.
+    """
     told, returned, excused, reached = groups.told, groups.returned, groups.excused, groups.reached
     number = whole if entry.recipients is None else entry.recipients
     if entry.reach == Reach.UNDELIVERED:

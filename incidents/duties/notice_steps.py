@@ -1,4 +1,4 @@
-"""The step for the notice to the persons, whether or not a law asks for it."""
+"""The step for notifying an incident's affected persons, whether or not a law requires it."""
 
 from dataclasses import replace
 
@@ -35,7 +35,10 @@ class NoticeSteps(StepParts):
         return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
 
     def _unasked_notice(self, title: str) -> Step:
-        """Offer the letter that no law asks for, and follow one that the office has begun."""
+        """Return the step for notifying the persons when no law is known to require it.
+
+        It offers a voluntary notice, or tracks one that the office has started.
+        """
         step = self._undecided(title)
         if not step.unneeded or self._is_closed or "draft_statement" not in self.may:
             return step
@@ -44,7 +47,11 @@ class NoticeSteps(StepParts):
         return replace(step, links=self._links("任意で通知", "draft_statement", f"?kind={StatementKind.NOTICE}"))
 
     def _guideline_notice(self, title: str) -> Step:
-        """Under no head the guideline leaves it to the office (別添2 4A※), so closing does not wait for it."""
+        """Return the optional step for notifying the persons of a My Number incident that meets no reporting criterion
+        (号).
+
+        The guideline (別添2 4A※) leaves the decision to the office, so the step does not block closing.
+        """
         if self.incident.tellings.as_of(self.duties.day).filter(audience=Audience.PERSONS).exists():
             return Step(title, done=True, note="本人への連絡を記録しています。")
         note = "各号に該当しない場合も、事故の内容等に応じて本人に連絡します。連絡するかどうかを判断してください。"

@@ -35,12 +35,14 @@ class ReportSteps(StepParts):
         due = next((deadline.last for deadline in self.duties.awaited if deadline.kind == kind), None)
         yield from (sent := list(self._sent_unasked(kind)))
         is_followed_up = any(follow_up.kind == kind for follow_up in self.duties.follow_ups)
-        # The report under the guideline stands in for both only once no head may apply.
+        # The report under the guideline replaces the prompt and final reports only once every criterion (号) is ruled
+        # out.
         if not (owed or sent or is_followed_up) and (due or not self.duties.guideline_report):
             step = self._undecided(title, due)
             if kind == StatementKind.FINAL and due and self.incident.is_wrongful is not False:
                 step = replace(step, note=f"{step.note}不正の目的の号に該当すると判定した後は、期限が60日になります。")
-            # While its days may be running, the judgement comes first, unless that has to wait for facts.
+            # While the deadline may be running, judging the duty comes before a voluntary report, unless it awaits
+            # facts.
             is_free = not due or wait_for_facts(self.duties)
             if kind == StatementKind.PROMPT and is_free and "draft_statement" in self.may:
                 url = f"{self._url('draft_statement')}?kind={kind}&law={self.duties.scope.laws[0]}&is_voluntary=1"
@@ -48,7 +50,11 @@ class ReportSteps(StepParts):
             yield step
 
     def _with_interim_report(self, final: Step, law: Law, law_words: str = "") -> Iterator[Step]:
-        """Between the 速報 and the 確報 the office may report what is new. No law asks for it, so it is no task."""
+        """Yield the `final` step, with a link to a voluntary interim report (続報), or after that report's step if it
+        is started.
+
+        No law requires a report between the prompt report (速報) and the final report (確報), so it is not a task.
+        """
         kind = StatementKind.PROMPT
         title = _REPORT.format(f"続報{law_words}")
         if begun := self._begun(title, "確報の前に、任意で報告します。", kind, law):
@@ -58,7 +64,9 @@ class ReportSteps(StepParts):
             yield replace(final, links=[*final.links, *links])
 
     def _sent_unasked(self, kind: StatementKind) -> Iterator[Step]:
-        """Reports that have left under a law that asks for none now."""
+        """Yield completed steps for reports of this kind that were sent under a law that does not currently require
+        one.
+        """
         asking = [deadline.law for deadline in self.duties.deadlines]
         if self.duties.guideline_report:
             asking.append(Law.MY_NUMBER)

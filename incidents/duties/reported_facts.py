@@ -1,4 +1,4 @@
-"""Reads what each paper, call and exemption covered, for the law's duties."""
+"""Loads the facts that each document, contact and exemption covered at its time, for evaluating the legal duties."""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -11,7 +11,7 @@ from nerima_core.common.request_cache import request_cached
 
 
 class Exemption(NamedTuple):
-    """One decision on who is not notified. Without a `ground` it takes the last one back."""
+    """One decision not to notify some or all affected persons. An empty `ground` revokes the previous decision."""
 
     ground: str
     measure: str
@@ -22,7 +22,7 @@ class Exemption(NamedTuple):
 
 
 def exemption_of(incident: Incident) -> dict[str, object]:
-    """Return the incident's present decision as a FactRecord stores it."""
+    """Return the incident's current decision not to notify the persons, as the dict that a FactRecord stores."""
     day = incident.exemption_decided_on
     return {
         "ground": incident.notice_exemption,
@@ -38,7 +38,10 @@ def records_of(keys: tuple[int, ...]) -> list[FactRecord]:
 
 
 class PastFacts:
-    """What a row without a record covered is unknown, so it is taken for the present facts and nothing is owed."""
+    """A lookup of the facts that the incidents' documents, contacts and exemptions covered when they were recorded.
+
+    A row without a `FactRecord` is assumed to cover the current facts, so it creates no further duty.
+    """
 
     def __init__(self, incidents: Collection[int]) -> None:
         self._papers: dict[tuple[int, int], FactRecord] = {}
@@ -63,12 +66,12 @@ class PastFacts:
         return Coverage(**record.coverage) if record else now
 
     def position(self, row: Statement | Telling) -> int:
-        """Return its place in the order in which things were entered."""
+        """Return a sort key for the order in which the row's facts were recorded, or 0 if they were not."""
         record = self._record(row)
         return record.pk if record else 0
 
     def exemptions(self, incident: Incident, day: date, now: Coverage) -> list[Exemption]:
-        """Return the decisions up to `day`, the oldest first."""
+        """Return the incident's decisions not to notify the persons, up to `day` and oldest first."""
         decided = self._exemptions[incident.pk]
         if incident.notice_exemption and not decided:
             return [_exemption(exemption_of(incident), now, 0)]

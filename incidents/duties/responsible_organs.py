@@ -1,4 +1,6 @@
-"""Who holds the data of an incident: the 実施機関 that reports, and the kind of body, which decides the law."""
+"""Finds who holds an incident's data: the organ (実施機関) that reports, and its kind of body, which
+decides the law.
+"""
 
 from collections.abc import Collection
 from functools import cache
@@ -15,7 +17,10 @@ from nerima_core.organization.models.departments import body_of
 
 
 class Holder(NamedTuple):
-    """`department` is None, and `organ` empty, where no department of the register is known."""
+    """A department that holds an incident's data, with its kind of body and its organ (実施機関).
+
+    `department` is None, and `organ` is empty, if no registered department is known.
+    """
 
     department: int | None
     body: Body
@@ -23,10 +28,10 @@ class Holder(NamedTuple):
 
 
 def holders_of(incidents: Collection[int]) -> dict[int, list[Holder]]:
-    """By incident, at least one holder, in the order of its 所管; one query.
+    """Return a dict from incident ID to the holders of its data, at least one, in the order of its departments (所管).
 
-    A department that only supervises holds nothing, unless no other is named. A 所管 that is not in the register is
-    taken to belong where the reporting department does.
+    A department that only supervises is left out, unless no other is named. An unregistered department is treated as
+    the reporting department. Takes one query.
     """
     holding: dict[int, list[Holder]] = {}
     supervising: dict[int, list[Holder]] = {}
@@ -44,7 +49,10 @@ def _holder_rows(incidents: tuple[int, ...]) -> list[tuple]:
 
 @cache
 def _shares() -> QuerySet:
-    """Of every incident, a row for each 所管; only to be narrowed. Its joins take longer to build than to run."""
+    """Return a cached base queryset with a row for each department (所管) of every incident. Callers must filter it.
+
+    It is cached because its joins take longer to build than to run.
+    """
     shares = FilteredRelation("departments", condition=Q(departments__is_removed=False))
     rows = Incident.objects.annotate(share=shares).order_by("share__position", "share__pk")
     named = ("share__department", body_of("share__department"), _organ_name("share__department"))
@@ -53,10 +61,15 @@ def _shares() -> QuerySet:
 
 
 def organ_key(name: str) -> str:
-    """One name for 区長, 区長部局 and 練馬区長, which charts of different years use for the same 実施機関."""
+    """Return the normalized name of an organ (実施機関), so that 区長, 区長部局 and 練馬区長 compare equal.
+
+    Organization charts of different years use these names for the same organ.
+    """
     return municipality.last_read().qualified(name.removesuffix("部局"))
 
 
 def _organ_name(path: str) -> Coalesce:
-    """The name of the topmost of the four levels above and including the department at `path`."""
+    """Return an expression for the name of the top-level ancestor, at most three levels up, of the department at
+    `path`.
+    """
     return Coalesce(*(f"{path}{'__parent' * levels}__name" for levels in (3, 2, 1, 0)))

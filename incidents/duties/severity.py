@@ -1,7 +1,9 @@
-"""Whether an incident is a 特定個人情報に関する重大事故, which affects the 特定個人情報保護評価 of its 実施機関.
+"""Decides whether an incident is a serious My Number accident (特定個人情報に関する重大事故).
 
-The text of 特定個人情報保護評価指針 第2 is in no source. Intent and more than 100 persons count under its old and its
-reported new wording; what would count under the new one alone is left to the office.
+Such an accident affects the organ's (実施機関) privacy impact assessment (特定個人情報保護評価). The text of the
+guideline (特定個人情報保護評価指針 第2) is not among the project's sources. Wrongful intent and more than 100 persons
+count under both its old and its reported new wording. What would count only under the new wording is left to the
+office.
 """
 
 from collections.abc import Iterable, Mapping
@@ -20,7 +22,10 @@ UNKNOWN_DATA = "unknown-data"
 
 @dataclass(frozen=True)
 class Severity:
-    """`is_serious` is None while it is unsettled. `ground` is a code for what in the facts raised the question."""
+    """Whether an incident is a serious My Number accident (重大事故), and why.
+
+    `is_serious` is None while that is undecided. `ground` is a code for the facts that raised the question.
+    """
 
     is_serious: bool | None
     why: str
@@ -28,9 +33,10 @@ class Severity:
 
 
 def severity_of(incident: Incident, quantities: Iterable[Quantity], replies: Mapping[str, str]) -> Severity | None:
-    """None where nothing points to a 重大事故. `replies` by code of head.
+    """Return whether the incident is a serious My Number accident (重大事故), or None if nothing suggests it.
 
-    The office's yes always holds; its no holds until the facts raise the question on another ground.
+    `replies` maps criterion codes to answers. The office's "yes" always applies. Its "no" applies until the facts raise
+    the question on a different ground.
     """
     found = by_the_facts(incident, quantities, replies)
     is_current = found is None or found.ground == incident.serious_ground
@@ -42,7 +48,10 @@ def severity_of(incident: Incident, quantities: Iterable[Quantity], replies: Map
 
 
 def by_the_facts(incident: Incident, quantities: Iterable[Quantity], replies: Mapping[str, str]) -> Severity | None:
-    """As `severity_of`, without the office's decision."""
+    """Judge from the facts and `replies` alone whether the incident is a serious My Number accident (重大事故).
+
+    The office's own decision is ignored. Return None if nothing suggests one.
+    """
     if incident.has_my_number is False:
         return None
     if replies.get(_INTENT.code) == DutyReply.YES:

@@ -1,4 +1,4 @@
-"""Where the judgement of an incident's duties is made, and what it waits for."""
+"""Helpers for the steps that judge an incident's reporting duties: the form's URL, notes and the wait for facts."""
 
 from collections.abc import Sequence
 
@@ -13,7 +13,9 @@ OPEN_ONLY = "open"
 
 
 def needs_review(duties: Duties) -> bool:
-    """Return whether an answer was given for other facts than the present ones."""
+    """Return whether an answer on the reporting duty must be reviewed, because the incident's facts have
+    changed since.
+    """
     return bool(duties.strays) or any(question.is_overtaken for question in duties.questions)
 
 
@@ -28,7 +30,11 @@ def judgement_url(incident: Incident, duties: Duties) -> str:
 
 
 def wait_for_facts(duties: Duties) -> PendingEvent | None:
-    """Return the wait once every open head was answered 確認中. The legal clock runs on, so it stays a task."""
+    """Return a pending event for the department's investigation if all undecided criteria are "checking" (確認中), else
+    None.
+
+    The legal deadline keeps running, so the judgement remains a task.
+    """
     if not duties.unsettled or needs_review(duties):
         return None
     if any(not question.answer or question.suggestion.reply != DutyReply.UNKNOWN for question in duties.unsettled):
@@ -42,5 +48,5 @@ def wait_for_facts(duties: Duties) -> PendingEvent | None:
 
 
 def voluntary_notice_step(notice: PersonsNotice, links: Sequence[StepLink]) -> Step:
-    """Return the step for persons who were left out of a notice that no law requires. It is open, but no task."""
+    """Return an optional step for the persons whom a voluntary notice left out. It stays open, but is not a task."""
     return Step("本人への通知（任意）", optional=True, note=notice.untold_note, links=links)

@@ -28,7 +28,7 @@ _SHORT_NAMES = {Law.ACT: "法第68条", Law.MEDICAL: "法第26条", Law.MY_NUMBE
 
 
 class Owed(NamedTuple):
-    """One task of an incident, with the deadlines that it has in the calendar."""
+    """One task for an incident's legal duty, with the deadlines that it shows in the calendar."""
 
     incident: Incident
     duties: Duties
@@ -37,7 +37,10 @@ class Owed(NamedTuple):
 
 
 def shared_duties(source: TaskSource, cases: list[Incident]) -> dict[Incident, Duties]:
-    """Return the duties of `cases` at least. The sources of one page judge each case once."""
+    """Return a dict from incident to its duties, which contains at least `cases`.
+
+    The dict is shared by all task sources of a page, so that each incident is evaluated once.
+    """
     known: dict[Incident, Duties] = source.shared("duties of incidents", dict)
     if new := [case for case in cases if case not in known]:
         known.update(zip(new, duties_of_all(new, source.day), strict=True))
@@ -53,7 +56,10 @@ def acceptance(case: Incident, duties: Duties) -> dict[str, str]:
 
 
 def report_task(label: str, law: Law, duties: Duties) -> dict[str, str]:
-    """Return the words of the task to send a report. Its verb names the law where two are reported under."""
+    """Return the verb, button label and duty name for the task to send a report to the Commission.
+
+    They name the law if the incident is reported under more than one.
+    """
     name = label
     laws = {deadline.law for deadline in duties.deadlines} | {follow_up.law for follow_up in duties.follow_ups}
     if duties.guideline_report:
@@ -65,7 +71,9 @@ def report_task(label: str, law: Law, duties: Duties) -> dict[str, str]:
 
 @register
 class ReportsOwed(TaskSource):
-    """An incident has a task for each report and for the notice, and one for what must be settled before them."""
+    """Tasks for an incident's legal duties: each report, the notice to the persons, and any step that must precede
+    them.
+    """
 
     code = "incident_clocks"
     title = "判定・報告・通知が必要な事故"
@@ -85,12 +93,15 @@ class ReportsOwed(TaskSource):
     has_further_steps = True
 
     def read(self, rows: QuerySet) -> list[Owed]:
-        """An incident whose day of knowing is not exact comes first: more of its time may have run than it seems."""
+        """Return a task for each outstanding duty of the incidents, the most urgent first.
+
+        Incidents without an exact discovery date come first, because more of their time may have elapsed than it seems.
+        """
         rows = rows.filter(self.shared("incidents to judge", to_judge))
         cases = list(super().read(rows.annotate(changed_at=last_written(Incident))))
         duties = shared_duties(self, cases)
         found = [owed for case in cases if duties[case].open_points for owed in self._owed(case, duties[case])]
-        # The home reads only the first ones, so a duty without a day comes before the reports of later weeks.
+        # The home page shows only the first tasks, so an undated duty is sorted as if it were due in a week.
         in_a_week = self.day + timedelta(days=WEEK)
         return sorted(found, key=lambda owed: (not owed.duties.lacks_the_day, owed.task.day or in_a_week))
 
@@ -98,7 +109,9 @@ class ReportsOwed(TaskSource):
         return row.task
 
     def dates(self, row: Owed) -> Iterator[Due]:
-        """Yield the deadlines also while it is not yet judged whether the reports are owed."""
+        """Yield the task's calendar entries for its report deadlines, even while the reporting duty is
+        not yet judged.
+        """
         for deadline in row.deadlines:
             label = f"{deadline.label}{'' if row.duties.running else '（判定待ち）'}"
             title, outside = f"{label}：{row.incident}", f"{label}：{row.incident.outside_name}"
@@ -114,7 +127,8 @@ class ReportsOwed(TaskSource):
             details = [f"{COMMISSION}への{deadline.label}"]
             if not step:
                 details += _unjudged_words(duties)
-            if deadline.kind == StatementKind.PROMPT and needs_review(duties):  # new answers would void the paper
+            # new answers would invalidate the document
+            if deadline.kind == StatementKind.PROMPT and needs_review(duties):
                 words |= {"verb": f"再判定して{words['verb']}", "button": "再判定"}
             task = self._task(case, f"{deadline.law} {deadline.kind}", details, day=deadline.last, **words)
             task = replace(task, is_guideline=deadline.is_guideline)
@@ -140,7 +154,10 @@ class ReportsOwed(TaskSource):
         return replace(task, approvals=awaited_approvals(self, case, kinds, law))
 
     def _preliminary(self, case: Incident, duties: Duties, step: dict[str, str]) -> Owed:
-        """It has the day of the next report, and stands for the reports while they are not known to be owed."""
+        """Return the task for the step that must precede the reports, due by the earliest possible report deadline.
+
+        It also carries the reports' calendar entries while they are not known to be required.
+        """
         since = case.filed_on
         if needs_review(duties) and not duties.unsettled:
             since = _changed_on(case)
@@ -161,18 +178,21 @@ class ReportsOwed(TaskSource):
 
 
 def _changed_on(case: Incident) -> date | None:
-    """A new judgement, a further report or a withdrawal is owed only from the change that calls for it."""
+    """Return the date of the incident's last change, or its report date if that is later.
+
+    A new judgement, further report or withdrawal is outstanding only from the change that requires it.
+    """
     return latest(case.filed_on, vars(case).get("changed_at"))
 
 
 def _first_step(case: Incident, duties: Duties) -> dict[str, str]:
-    """Return the fields of the task that comes before the reports; nothing if they need not wait."""
+    """Return the fields of the task that must precede the incident's reports, or an empty dict if there is none."""
     if case.status == IncidentStatus.REPORTED:
         return acceptance(case, duties)
     if duties.lacks_the_day:
         return {"verb": "発覚日を入力して対応する", "button": "発覚日を入力"}
     if any(deadline.kind == StatementKind.PROMPT for deadline in duties.running):
-        return {}  # one head that applies is enough, so the others can wait
+        return {}  # one criterion that applies is enough, so the others can wait
     can_go_on = wait_for_facts(duties) and (duties.running or duties.lacks_guideline_report)
     if (duties.undecided or duties.strays) and not can_go_on:
         form = "" if case.status == IncidentStatus.CLOSED else judgement_url(case, duties)

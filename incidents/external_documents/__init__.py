@@ -1,4 +1,5 @@
-"""The letter, the press release and the council's paper, each made from a confirmed account.
+"""An incident's outward documents: the letter to the persons, the press release and the report to the council.
 
-Start at `composition.py`, which words them and is given no incident. `incidents.statements` issues them.
+Each is made from a confirmed public explanation (対外説明). Start at `composition.py`, which composes their text
+without access to the incident. `incidents.statements` issues them.
 """

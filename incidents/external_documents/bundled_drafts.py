@@ -1,4 +1,7 @@
-"""A letter and a release of one version that share an approval. The letter's dispatch leads the release's."""
+"""Bundles a letter and a press release, made from the same public explanation, so that they share one approval (決裁).
+
+The letter's dispatch is the `lead` of the release's dispatch.
+"""
 
 from datetime import date
 
@@ -16,14 +19,14 @@ _RELEASE = StatementKind.PRESS_RELEASE
 
 
 def release_draft(incident: Incident) -> Statement | None:
-    """Return the last one about this incident alone."""
+    """Return the latest draft press release that is about this incident alone, or None."""
     drafts = Statement.objects.filter(incident=incident, kind=_RELEASE, status=PaperStatus.DRAFT, joint=None)
     found: Statement | None = drafts.order_by("pk").last()
     return found
 
 
 def release_offer(letter: Statement, today: date) -> str:
-    """Return the label of the tick by which a letter takes a release along. It is empty where none is due."""
+    """Return the label of the checkbox that drafts a press release along with the letter, or "" if none is offered."""
     incident = letter.incident
     standing = explanation_status(incident)
     if letter.kind != StatementKind.NOTICE or not (standing.version and standing.is_ready(_RELEASE)):
@@ -40,14 +43,18 @@ def release_offer(letter: Statement, today: date) -> str:
 
 
 def _is_beyond_drafting(release: Statement, version: AccountVersion) -> bool:
-    """Return whether it has told that version, is with its approver, or is one that a letter cannot take along."""
+    """Return whether the press release's state rules out bundling a release with a letter.
+
+    It does if it was issued for `version` or with no version, was submitted for approval, or is not the latest draft
+    about this incident alone.
+    """
     if release.status == PaperStatus.ISSUED:
         return bool(release.account_version_id in (None, version.pk))
     return release.stage in SUBMITTED or release != release_draft(version.incident)
 
 
 def bundle_of(paper: Statement) -> list[Statement]:
-    """Return the letter and its release, or the paper alone."""
+    """Return the letter and press release that share an approval with `paper`, letter first, or else just `[paper]`."""
     if paper.kind not in (StatementKind.NOTICE, _RELEASE) or paper.pk is None:
         return [paper]
     dispatch = dispatch_for_draft(kinds.get(Statement.PAPER_KIND), paper)
@@ -59,6 +66,6 @@ def bundle_of(paper: Statement) -> list[Statement]:
 
 
 def issued_lead(release: Statement) -> Dispatch | None:
-    """Return the dispatch of the letter that was drafted with it and has been issued."""
+    """Return the dispatch of the letter bundled with this press release if that letter has been issued, else None."""
     lead: Dispatch | None = dispatch_for_draft(kinds.get(Statement.PAPER_KIND), release).lead
     return lead if lead and lead.is_in_force else None

@@ -1,4 +1,7 @@
-"""Words a letter, a press release or a council's paper from accounts. Nothing here can reach an incident."""
+"""Composes the text of a letter, press release or council report from public explanations (対外説明).
+
+Nothing here has access to an incident's own data.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -17,7 +20,7 @@ from nerima_core.common.wareki import format_date
 ADDRESSEE = "to"
 ANNOUNCED = "when"
 LEAD = "lead"
-# The keys of the sections that tell of one incident. A joint release has them once for each.
+# The keys of the sections that describe one incident. A joint press release repeats them for each incident.
 _OF_AN_INCIDENT = (
     "overview",
     "days",
@@ -35,27 +38,28 @@ _OF_AN_INCIDENT = (
     "after",
     "measures",
 )
-_ADDITIONS = ("usage", "response")  # the account has one 経過, so these stay empty until the office adds to them
-_LETTER_SUBJECT = "個人情報の取扱い"  # others may see a letter's heading, so it is the same in every case
+_ADDITIONS = ("usage", "response")  # the explanation has a single course of events (経過), so these start empty
+_LETTER_SUBJECT = "個人情報の取扱い"  # others may see a letter's heading, so it is the same for every incident
 _LETTER_SEQUEL = (
     "{days}でお知らせした件について、最新の内容をお知らせします。"
     "ご心配とご迷惑をおかけしましたことを、深くお詫び申し上げます。"
 )
-# For a letter that is the first for some of its readers.
+# For an updated letter that some of its readers receive as their first.
 _LETTER_UPDATE = "この件は、一部の方に先にお知らせしています。このお知らせは、その内容を更新したものです。"
 _UPDATE_MARK = "（更新）"
 _LABELS = {"persons": "件数・人数", "data_items": "個人情報の項目", "cause": "原因"}
 _ALL_CLEAR_HEADINGS = {"data_items": f"関係する個人情報{NO_LEAK}", "persons": "関係する件数・人数"}
-_LONGEST_TITLE = 196  # so that 「（続報）」 or 「（訂正）」 fits behind it
+_LONGEST_TITLE = 196  # leaves room for the suffix 「（続報）」 or 「（訂正）」
 
 Wording = Mapping[str, Any]
 
 
 @dataclass(frozen=True)
 class Subject:
-    """An account, and the days of the earlier papers about it that all readers have had.
+    """One incident as an outward document describes it: its public explanation and what was announced before.
 
-    `updated` names the parts that differ from the earlier papers, whoever has had them.
+    `earlier_days` are the dates of the earlier documents that all readers have received. `updated` names the parts that
+    differ from the earlier documents, whoever received them.
     """
 
     account: PublicExplanation
@@ -69,7 +73,11 @@ class Subject:
 
 @dataclass(frozen=True)
 class Occasion:
-    """`basis` has the articles that ask for a letter. `organ` announces a release, unless the ward's head does."""
+    """The kind, date and legal context of an outward document.
+
+    `basis` lists the articles that require a letter. `organ` names the organ that announces a press release, and is
+    empty if the ward's mayor does.
+    """
 
     kind: str
     day: date
@@ -78,7 +86,9 @@ class Occasion:
 
 
 def is_part(key: str) -> bool:
-    """Return whether the section with this key prints the account, which only a letter may reword."""
+    """Return whether the section with this key prints part of the public explanation, which only a
+    letter may reword.
+    """
     return layout_key(key) in (*_OF_AN_INCIDENT, CASE, "contact") and layout_key(key) not in _ADDITIONS
 
 
@@ -100,12 +110,16 @@ def departments_of(subjects: Sequence[Subject]) -> str:
 
 
 def announced_on(day: date) -> str:
-    """Return 「12月3日（金）発表」. The day alone would be read as that of the incident."""
+    """Return the announcement date with a suffix, as in 「12月3日（金）発表」, so that it is not read as the incident's
+    date.
+    """
     return format_date(day, "weekday").partition("年")[2] + "発表"
 
 
 def sections_of(subjects: Sequence[Subject], occasion: Occasion, wording: Wording) -> list[Drafted]:
-    """Return the layout's sections, with an opening sentence and a place for the office's own words."""
+    """Compose the document's sections from its layout, adding an opening sentence and an empty one for the office's
+    text.
+    """
     drafts = [list(_sections(subject.account, occasion, wording)) for subject in subjects]
     sections = drafts[0]
     if subjects[1:]:
@@ -121,7 +135,9 @@ def sections_of(subjects: Sequence[Subject], occasion: Occasion, wording: Wordin
 
 
 def _with_news_first(sections: list[Drafted]) -> list[Drafted]:
-    """A later paper tells a new 現在の状況 before the overview, which its readers know."""
+    """Move the current status (現在の状況) and secondary damage before the overview, which a follow-up's readers
+    already know.
+    """
     news = [section for section in sections if section.key in ("state", "secondary_damage")]
     if not any(section.key == "state" for section in news):
         return sections
@@ -164,12 +180,16 @@ def _sections(account: PublicExplanation, occasion: Occasion, wording: Wording) 
 def _standard_text(text: str, occasion: Occasion) -> str:
     if "{law}" in text and not occasion.basis:
         return ""
-    # A lead that the office edited under 1.0.0 may have {harm}. Only 現在の状況 says what became of the data.
+    # An opening sentence edited under 1.0.0 may contain {harm}. Replace it with neutral text, because only the current
+    # status (現在の状況) says what became of the data.
     return text.replace("{law}", occasion.basis).replace("{harm}", "の取扱いに係る事故がありました")
 
 
 def _texts(account: PublicExplanation, occasion: Occasion, keys: set[str]) -> dict[str, str]:
-    """Return the account's words by the key of a section. What has no section in the layout joins the overview."""
+    """Return a dict from section key to text from the public explanation.
+
+    The status, dates and source are appended to the overview if the layout has no section for them.
+    """
     figures = "" if occasion.kind == StatementKind.NOTICE else "、".join(account.figures)
     texts = {
         ANNOUNCED: announced_on(occasion.day),
@@ -197,7 +217,10 @@ def _texts(account: PublicExplanation, occasion: Occasion, keys: set[str]) -> di
 
 
 def _days(account: PublicExplanation) -> str:
-    """Return each day once, under its label. A sentence would say that the whole summary was known on that day."""
+    """Return the incident's dates as labelled lines, combining the labels of equal dates.
+
+    A full sentence would imply that everything in the summary was known on that date.
+    """
     labels: dict[str, list[str]] = {}
     for label, day in (
         ("発生期間" if account.is_period else "発生日", account.occurred),

@@ -1,4 +1,4 @@
-"""What an outward paper would say today, and where a stored one says otherwise."""
+"""Builds an outward document's content from the current public explanation, and finds where a stored one differs."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -31,9 +31,9 @@ _OLD_FACT = "incident-"
 
 
 def version_for(incident: Incident, kind: str) -> AccountVersion:
-    """Return the version to draft from. Raises AccountNotReady.
+    """Return the version of the public explanation from which to draft a document of this kind. Raises AccountNotReady.
 
-    One that is 要見直し will do, since the draft may be that of a paper which has left already.
+    A version that needs review (要見直し) is accepted, because the draft may record a document that was already sent.
     """
     standing = explanation_status(incident)
     if standing.version and standing.account and not standing.account.lacking(kind):
@@ -42,7 +42,10 @@ def version_for(incident: Incident, kind: str) -> AccountVersion:
 
 
 def versions_of(paper: Statement) -> list[AccountVersion]:
-    """Return those that it was made from. A report to the Commission and a paper of 1.0.0 have none."""
+    """Return the versions of the public explanation that the document was made from.
+
+    A report to the Commission and a document from release 1.0.0 have none.
+    """
     if paper.account_version is None:
         return []
     is_release = paper.pk and paper.kind == StatementKind.PRESS_RELEASE
@@ -51,13 +54,16 @@ def versions_of(paper: Statement) -> list[AccountVersion]:
 
 
 def require_current(draft: Statement) -> None:
-    """Raise AccountNotReady unless it may go out as something new. A draft of 1.0.0 needs no version."""
+    """Raise AccountNotReady unless the draft's public explanations and contact details are current enough to issue it.
+
+    A draft from release 1.0.0 needs no explanation version.
+    """
     for incident in incidents_of(draft):
         if draft.account_version_id or explanation_status(incident).needs_review:
             require_account(incident, draft.kind)
     contact = "".join(section.text for section in standing_sections(draft) if section.key == "contact")
     if draft.account_version_id and contact_on(contact, timezone.localdate()) != contact:
-        # Only a person knows the present 係 and telephone number.
+        # The contact cannot be updated automatically: only a person knows the current unit (係) and telephone number.
         why = "問合せ先に、組織改正前の課の名称があります。名称と電話番号を改めます。"
         raise AccountNotReady(draft.incident, why, draft.kind)
 
@@ -67,7 +73,10 @@ def standing_sections(paper: Statement) -> list[StatementSection]:
 
 
 def subjects_of(paper: Statement, incidents: Sequence[Incident] = ()) -> list[Subject]:
-    """Return the last confirmed accounts. A correction names the earlier paper in its own first sentence."""
+    """Return a `Subject` with the latest confirmed public explanation for each of the document's incidents.
+
+    A correction gets no dates of earlier documents, because its own first sentence names the one that it replaces.
+    """
     is_correction = paper.pk and any(section.key == REPLACES for section in paper.sections.all())
     subjects = []
     for incident in incidents or incidents_of(paper):
@@ -83,7 +92,10 @@ def _subject(paper: Statement, incident: Incident, account: PublicExplanation) -
 
 
 def head_of(paper: Statement, subjects: Sequence[Subject]) -> dict[str, str]:
-    """Return its title and its issuer. Outside the ward a 課 alone names nobody."""
+    """Return the document's default title and issuer as a dict.
+
+    A letter's issuer includes the municipality's name, because outsiders cannot identify a section (課) without it.
+    """
     wording = wording_of(paper)
     if wording.get("letterhead"):
         issuer = form_items.signer(paper)
@@ -96,7 +108,9 @@ def head_of(paper: Statement, subjects: Sequence[Subject]) -> dict[str, str]:
 
 
 def _present_departments(paper: Statement, account: PublicExplanation) -> str:
-    """A paper is issued by whoever answers for the account's departments on its day."""
+    """Return the names of the explanation's departments, or of their successors on the document's date,
+    joined by "／".
+    """
     shares = paper.incident.departments.filter(is_removed=False).select_related("department__parent")
     units = {share.name: share.department for share in shares if share.department}
     names = []
@@ -107,7 +121,7 @@ def _present_departments(paper: Statement, account: PublicExplanation) -> str:
 
 
 def new_sections(paper: Statement, subjects: Sequence[Subject]) -> list[StatementSection]:
-    """Return them unsaved."""
+    """Compose the document's sections from `subjects`, and return them unsaved."""
     sections = composition.sections_of(subjects, _occasion(paper), wording_of(paper))
     return [section_of(paper, section) for section in sections]
 
@@ -119,7 +133,7 @@ def _occasion(paper: Statement) -> Occasion:
 
 
 def preview(incident: Incident, account: PublicExplanation, kind: str, day: date | None = None) -> str:
-    """Return the page of a paper that nobody has drafted, from an account that need not be confirmed."""
+    """Render a preview of a document that is not drafted yet, from a public explanation that need not be confirmed."""
     paper = Statement(incident=incident, kind=kind, paper_day=day or timezone.localdate(), has_particulars=True)
     subjects = [_subject(paper, incident, account)]
     head = head_of(paper, subjects)
@@ -132,7 +146,10 @@ def preview(incident: Incident, account: PublicExplanation, kind: str, day: date
 
 
 def head_facts(paper: Statement) -> list[Fact]:
-    """Return what a draft prints outside its sections. One of 1.0.0 has no version, so it stands on the facts."""
+    """Return the facts that a draft prints outside its sections: the title and the issuer.
+
+    A draft from release 1.0.0 has no explanation version, so the incidents' own facts are returned instead.
+    """
     if paper.account_version_id is None:
         return [
             Fact(f"{_OLD_FACT}{incident.pk}-{label}", label, words)
@@ -145,11 +162,11 @@ def head_facts(paper: Statement) -> list[Fact]:
 
 
 def changes_of(draft: Statement, dispatch: Dispatch) -> list[ChangedFact]:
-    """Return what it would print otherwise if it were made anew."""
+    """Return the changes that regenerating the draft would make to its content."""
     found = changes(dispatch.made_from, head_facts(draft), dispatch.key)
     if draft.account_version_id is not None:
         return found + list(_changed_sections(draft))
-    if any(name.startswith(_OLD_FACT) for name in dispatch.made_from or {}):  # the upgrade has let it stand
+    if any(name.startswith(_OLD_FACT) for name in dispatch.made_from or {}):  # the upgrade kept this draft as it was
         return found
     return [ChangedFact("文面の作成方法", "事故の内容から作成", "確定した対外説明から作成")]
 
@@ -166,13 +183,18 @@ def _changed_sections(paper: Statement) -> Iterator[ChangedFact]:
 
 
 def changes_since_issue(paper: Statement) -> list[ChangedFact]:
-    """Return what a later version says otherwise, and the facts that no version tells yet."""
+    """Return how the issued document differs from the latest public explanation, plus facts that no version reflects
+    yet.
+    """
     found = [change for incident in incidents_of(paper) for change in explanation_status(incident).changes]
     return found + list(_changed_sections(paper)) if paper.account_version_id else found
 
 
 def added_texts(paper: Statement) -> list[tuple[str, str]]:
-    """Return each place with the lines that no confirmed account has supplied."""
+    """Return (label, text) pairs for the document's sections, title and issuer, keeping only the text that users added.
+
+    That is the text which did not come from a confirmed public explanation.
+    """
     places = []
     for section in standing_sections(paper):
         confirmed = section.drafted.splitlines() if paper.account_version_id else []
@@ -187,7 +209,9 @@ def added_texts(paper: Statement) -> list[tuple[str, str]]:
 
 
 def former_words(draft: Statement) -> list[tuple[str, str]]:
-    """Return, with its label, what the office had written before the draft was made anew and has not written again."""
+    """Return (label, text) pairs for the office's own text that regenerating the draft removed and that is not
+    re-entered.
+    """
     sections = sorted(draft.sections.all(), key=lambda section: section.pk)
     former = {row.key: row for row in sections if row.is_removed and row.text not in ("", row.drafted)}
     rewritten = {row.key for row in sections if not row.is_removed and row.text != row.drafted}
@@ -195,7 +219,10 @@ def former_words(draft: Statement) -> list[tuple[str, str]]:
 
 
 def layout_use(draft: Statement) -> LayoutUse | None:
-    """Return how a draft is made from its layout, for the warning about what an edited one leaves out."""
+    """Return a `LayoutUse` that renders the draft with a given layout, to warn about content that an edited one omits.
+
+    Return None if the draft was not made from a public explanation.
+    """
     if draft.account_version_id is None:
         return None
 

@@ -1,4 +1,6 @@
-"""The form of a letter, a release or a council's paper: whom it is for, what it adds, and what a letter rewords."""
+"""The form for a letter, press release or council report: its addressee, added text and, for a letter,
+reworded text.
+"""
 
 from collections.abc import Sequence
 from typing import Any
@@ -37,7 +39,10 @@ class OutwardPaperForm(TwoColumnForm):
     def __init__(
         self, *args: Any, paper: Statement, sections: Sequence[StatementSection], release_offer: str, **kwargs: Any
     ) -> None:
-        """`release_offer` is the label of the tick that takes a release along, or empty."""
+        """Build the fields for `paper`.
+
+        `release_offer` labels the checkbox that also drafts a press release; "" omits it.
+        """
         super().__init__(*args, **kwargs)
         self.is_letter = paper.kind == StatementKind.NOTICE
         self.needed = frozenset({"addressee", "number"})
@@ -54,7 +59,11 @@ class OutwardPaperForm(TwoColumnForm):
             self.fields["with_release"] = forms.BooleanField(label=release_offer, required=False)
 
     def _ask_addressee(self, paper: Statement, section: StatementSection | None) -> None:
-        """A letter without a number has not been through this form, so nobody has chosen its standard addressee."""
+        """Set up the addressee choices, or remove the addressee fields if the document has no such section.
+
+        The default addressee is preselected only if the letter has a number, which shows that a user has already
+        confirmed it on this form.
+        """
         if section is None:
             del self.fields["addressee"], self.fields[_TO]
             return
@@ -104,7 +113,10 @@ class OutwardPaperForm(TwoColumnForm):
         return given
 
     def arguments(self) -> dict[str, Any]:
-        """An untouched box is left out: it may hold a former version's words. A preview calls this despite errors."""
+        """Return the service's keyword arguments, with only the section texts that the user changed.
+
+        An unchanged field may contain an earlier version's text. The preview calls this even if the form has errors.
+        """
         given = self.cleaned_data
         names = [name for name in given if name.startswith("text_") and name != _TO and name in self.data]
         texts = {name.removeprefix("text_"): clean(given[name]) for name in names if name in self.changed_data}

@@ -1,4 +1,4 @@
-"""Writes an outward paper: what the office adds or rewords, making it anew, and the release that goes with a letter."""
+"""Services that edit, regenerate or correct an outward document, and bundle a press release with a letter."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -39,9 +39,12 @@ def write_paper(
     seal: str | None = None,
     with_release: bool | None = None,
 ) -> Statement:
-    """Save a draft, also a new one, with `texts` by the key of a section. Raises as `edit_statement` does.
+    """Save a new or existing draft, with `texts` mapping section keys to text.
 
-    A letter `with_release` shares its approval with a release of the same version. None leaves that as it is.
+    Raises the same errors as `edit_statement`.
+
+    `with_release=True` bundles the letter with a press release under one approval, False unbundles it, and None leaves
+    that unchanged.
     """
     if paper.pk is None:
         paper = services.draft_statement(paper.incident, kind=paper.kind, law="", paper_day=on, actor=actor)
@@ -89,9 +92,9 @@ def _tie(release: Statement, letter: Statement | None, actor: Actor) -> None:
 
 
 def remake(draft: Statement, actor: Actor) -> None:
-    """Make a draft anew from the present versions. Raises AccountNotReady, DomainError.
+    """Regenerate a draft from the current public explanations. Raises AccountNotReady, DomainError.
 
-    It keeps its addressee and its number. What the office wrote stays in removed sections, to be shown beside it.
+    The draft keeps its addressee and number. The office's own text stays in removed sections, to be shown beside it.
     """
     draft = services.locked_draft(draft, actor, "redraft_section")
     dispatch = dispatch_for_draft(kinds.get(Statement.PAPER_KIND), draft)
@@ -104,7 +107,7 @@ def remake(draft: Statement, actor: Actor) -> None:
     head = drafts.head_of(draft, subjects)
     draft.title = head["title"] + ("（訂正）" if REPLACES in stored else "")
     draft.issuer = draft.issuer if keeps_issuer else head["issuer"]
-    draft.check_lock(draft.lock)  # whoever has the sheet open sees that it changed
+    draft.check_lock(draft.lock)  # bump the lock, so that anyone editing the draft sees that it changed
     draft.store_as(actor, action=_REMAKE)
     stored.pop(REPLACES, None)
     for position, section in enumerate(drafts.new_sections(draft, subjects), 1):
@@ -126,9 +129,10 @@ def _replace(old: StatementSection | None, new: StatementSection, position: int,
 
 
 def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> Statement:
-    """For `correct_dispatch`: a whole paper from the present versions, which begins with `sentence`.
+    """Create a draft that corrects the issued document `old`: the full current text, beginning with `sentence`.
 
-    The office's own words are kept where the account has not changed beneath them, and are shown beside it elsewhere.
+    The office's own text is kept in sections whose generated text is unchanged, and is otherwise shown beside the
+    draft. Used by `correct_dispatch`.
     """
     draft = services.begin_correction(old, on, actor)
     services.take_versions(draft, actor, "draft_statement")

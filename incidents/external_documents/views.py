@@ -1,4 +1,4 @@
-"""The page on which an outward paper is written beside its preview. The desk shows the same form."""
+"""The page for writing an outward document beside its preview. The incident's case page embeds the same form."""
 
 from copy import copy
 from functools import cached_property
@@ -20,7 +20,7 @@ from nerima_core.dispatches.views.mixins import SubmitMixin
 
 
 class WritePaperView(SubmitMixin, DraftEditor):
-    """For a draft, or at the desk for one that is not saved yet."""
+    """The view that edits a draft letter, press release or council report, or an unsaved one on the case page."""
 
     paper_kind = Statement.PAPER_KIND
     form_class = OutwardPaperForm
@@ -46,7 +46,10 @@ class WritePaperView(SubmitMixin, DraftEditor):
         return {"with_release": bool(bundle_of(self.object)[1:])}
 
     def validate(self, form: OutwardPaperForm) -> bool:
-        """A paper that is submitted with gaps is refused whole, so that each is named beside its field."""
+        """Return whether the form is valid.
+
+        When submitting for approval, each missing part is an error on its field.
+        """
         self.refuse_past_day(form)
         if form.is_valid() and SUBMIT in self.request.POST:
             paper, sections = self._as_typed(form.arguments())
@@ -65,7 +68,7 @@ class WritePaperView(SubmitMixin, DraftEditor):
 
     def preview(self, form: OutwardPaperForm) -> str:
         typed = form.arguments() if form.is_bound else {"with_release": form.initial["with_release"]}
-        typed.pop("paper_day", None)  # a day without a layout is refused when the form is saved
+        typed.pop("paper_day", None)  # a date that has no layout is rejected when the form is saved
         pages = [finished_page(*self._as_typed(typed))]
         if typed.get("with_release"):
             pages.append(self._release_page())

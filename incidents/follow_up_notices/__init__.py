@@ -1,4 +1,4 @@
-"""Who is owed a further word: the Commission about the facts, and outsiders about the account.
+"""Finds who needs a follow-up notice: the Commission if the facts changed, and outsiders if the public explanation did.
 
-Start at `updates.py`. It finds each audience's last word in `sent_notices.py`.
+Start at `updates.py`. It gets the last message to each audience from `sent_notices.py`.
 """

@@ -1,4 +1,4 @@
-"""What a later paper says of the earlier one: its day, and to the Commission the changed values."""
+"""The text by which a follow-up document refers to the earlier one: its date, and the parts or values that changed."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import replace
@@ -24,7 +24,10 @@ REPORT_HEADING = "前回の報告からの追加・変更"
 
 
 def last_paper(statement: Statement, incident: Incident) -> Message | None:
-    """Return the last one to the same audience. After a call or a visit, a letter is still the first."""
+    """Return the last document sent to the statement's audience, or None if there is none up to the statement's date.
+
+    Calls and visits do not count, so a letter that follows one is still the first.
+    """
     if statement.kind not in AUDIENCE_OF:
         return None
     last = _papers(incident).last_to(AUDIENCE_OF[statement.kind], statement.law)
@@ -32,7 +35,10 @@ def last_paper(statement: Statement, incident: Incident) -> Message | None:
 
 
 def earlier_days(paper: Statement, incident: Incident) -> list[date]:
-    """Return the days of the letters or of the release that this one follows, if all its readers have had one."""
+    """Return the dates of the earlier letters or press release that this document follows up.
+
+    Return an empty list if there is none, or if some of the affected persons have had no letter.
+    """
     last = last_paper(paper, incident)
     if last is None:
         return []
@@ -46,7 +52,10 @@ def earlier_days(paper: Statement, incident: Incident) -> list[date]:
 
 
 def updated_parts(paper: Statement, incident: Incident, account: PublicExplanation) -> list[str]:
-    """Name the parts that read otherwise than in the last letters or release. Only the figures are quoted."""
+    """Return the labels of the explanation's parts that differ from the last letters or press release.
+
+    Only the counts are given with their old and new values.
+    """
     last = last_paper(paper, incident)
     if last is None:
         return []
@@ -57,7 +66,8 @@ def updated_parts(paper: Statement, incident: Incident, account: PublicExplanati
     parts = []
     for version in (row for row in explanation_status(incident).rows if row.pk in keys):
         for change in differences(PublicExplanation.of(version), account, last.audience):
-            # A label that the office has taken out may have named somebody.
+            # Do not quote the old counts if the office has since removed one of their labels, which may have named a
+            # person.
             keeps_labels = all(label in change.after for label in version.count_labels.values())
             is_quoted = change.label == FIGURES and change.before and change.after and keeps_labels
             parts.append(f"{FIGURES}（前回：{change.before}、今回：{change.after}）" if is_quoted else change.label)
@@ -65,9 +75,9 @@ def updated_parts(paper: Statement, incident: Incident, account: PublicExplanati
 
 
 def sequel_readers(log: Log, incident: Incident) -> list[tuple[Message, int]]:
-    """Return the notices that a further letter follows, each with its number of persons.
+    """Return the earlier notices that a follow-up letter refers to, each with its number of persons.
 
-    Whoever has the present account is left out, unless that is everybody.
+    Notices that already gave the current public explanation are left out, unless all of them did.
     """
     standing = explanation_status(incident)
     notices = log.last_notices()
@@ -86,7 +96,10 @@ def _papers(incident: Incident) -> Log:
 
 
 def is_interim(report: Statement) -> bool:
-    """Return whether a new report is titled 続報. Its own name tells a 確報 from the report before it."""
+    """Return whether a new report is titled as a follow-up (続報): a prompt report that comes after an earlier report.
+
+    A final report (確報) is not, because its own name already distinguishes it.
+    """
     return report.kind == StatementKind.PROMPT and last_paper(report, report.incident) is not None
 
 
@@ -95,7 +108,10 @@ def sequel_title(title: str) -> str:
 
 
 def sequel_text(report: Statement, incident: Incident) -> str:
-    """Return a line for each value that is new or differs, unless it was unticked in an earlier release."""
+    """Return the text that lists each fact that is new or changed since the last report, or "" if there was no report.
+
+    Facts that a user unchecked in an earlier release are left out.
+    """
     last = last_paper(report, incident)
     if last is None:
         return ""
@@ -128,10 +144,13 @@ def _line(change: Change, last: Message) -> str:
 
 
 def _may_be_quoted(change: Change, last: Message) -> bool:
-    """The office may have edited a value out of that paper, and an old text may have named somebody."""
+    """Return whether a follow-up report may quote the old value: it is not free text, and the last document printed it.
+
+    The office may have edited a value out of that document, and old free text may have named a person.
+    """
     if change.is_prose or not (change.before and last.paper):
         return False
-    if change.name == "heads":  # a report prints each with its words
+    if change.name == "heads":  # a report prints each article with its description, so look for them one by one
         return all(alphanumerics(article) in _printed(last.paper) for article in change.before.split("、"))
     if not was_printed(change.name, last.snapshot):
         return False

@@ -1,4 +1,6 @@
-"""What a new version of the account asks: for each audience for whom it reads otherwise, whether to tell it again."""
+"""The questions asked on confirming a new public explanation: whether to inform each audience for whom
+it has changed.
+"""
 
 from dataclasses import dataclass, replace
 from datetime import date
@@ -19,7 +21,10 @@ _RANKS = {"": 0, **{str(recovery.label): rank for recovery, rank in _RECOVERED.i
 
 @dataclass(frozen=True)
 class Question:
-    """`needs_reason` for not telling them."""
+    """The question whether to inform one audience of a changed explanation.
+
+    If `needs_reason`, declining requires a reason.
+    """
 
     update: Update
     needs_reason: bool
@@ -28,7 +33,10 @@ class Question:
 def questions_about(
     incident: Incident, account: PublicExplanation, standing: ExplanationStatus, on: date
 ) -> list[Question]:
-    """Return those that confirming `account` asks. What an earlier version has asked is not asked again."""
+    """Return the questions on follow-up notices that confirming the public explanation `account` raises.
+
+    A question that an earlier version already raised is not repeated.
+    """
     log = logs_of((incident.pk,))[incident.pk]
     if not (log.messages or standing.page):
         return []
@@ -39,7 +47,7 @@ def questions_about(
     if last:
         former = account_updates(incident, duties, log, standing, PublicExplanation.of(last), asked)
         answered = [(update.key, update.values) for update in former]
-    # A paper of an earlier release has no version either, but it told the facts that it was issued with.
+    # A document from an earlier release has no version either, but it stated the facts as they were when it was issued.
     if standing.may_be_untrue or not any(message.paper and not message.version for message in log.messages):
         asked = [Audience.PERSONS, Audience.PRESS, POSTING]
     updates = account_updates(incident, duties, log, standing, account, asked)
@@ -50,7 +58,11 @@ def questions_about(
 def possible_questions(
     incident: Incident, account: PublicExplanation, standing: ExplanationStatus, on: date
 ) -> list[Question]:
-    """Return one for each audience that has had a version. All of them read the summary, and none an empty one."""
+    """Return every follow-up question that an edit could raise: one for each audience that has received an explanation.
+
+    It compares a copy with an empty summary, because every audience reads the summary and none has received an empty
+    one.
+    """
     return questions_about(incident, replace(account, summary="", cause="?"), standing, on)
 
 

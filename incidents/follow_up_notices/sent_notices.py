@@ -1,4 +1,6 @@
-"""Reads the papers, calls and visits by which an audience was told, each with its record of the facts."""
+"""Loads the documents, calls and visits that informed each audience of an incident, with the facts
+recorded for each.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -38,7 +40,11 @@ AUDIENCE_OF: dict[str, Audience] = {
 
 @dataclass(frozen=True)
 class Message:
-    """Without a `paper` it is a line of 報告・通知先. `reach` and `persons` say whom a notice reached."""
+    """One document, call or visit that informed an audience of an incident.
+
+    Without a `paper`, it comes from the list of notified parties (報告・通知先). `reach` and `persons` give the group
+    and the number of persons that a notice reached.
+    """
 
     audience: str
     day: date
@@ -54,13 +60,13 @@ class Message:
 
     @property
     def version(self) -> int | None:
-        """The key of the version of the outward account that it told."""
+        """The ID of the version of the public explanation that the message conveyed, or None."""
         return self.record.account_version_id
 
 
 @dataclass
 class Log:
-    """One incident's messages, the oldest first, and its present affected figures."""
+    """The messages sent about one incident, oldest first, and its current affected counts."""
 
     messages: list[Message] = field(default_factory=list)
     counts: list[Quantity] = field(default_factory=list)
@@ -72,18 +78,23 @@ class Log:
         return [message for message in self.messages if message.audience == audience]
 
     def last_to(self, audience: str, law: str = "") -> Message | None:
-        """Return the last paper. For the persons, return the oldest notice that is still somebody's last."""
+        """Return the last document sent to `audience` under `law`, or None.
+
+        For the affected persons, return the oldest notice that is still the latest one that some of them received.
+        """
         if audience == Audience.PERSONS:
             return next((message for message, _ in self.last_notices()), None)
         papers = [message for message in self.to(audience) if message.paper and message.paper.law == law]
         return papers[-1] if papers else None
 
     def last_notices(self) -> list[tuple[Message, int]]:
-        """Return each notice with the number of persons who have heard nothing since; 0 where nobody counted them."""
+        """Return each notice to the persons with the number for whom it is still the latest; 0 means they were not
+        counted.
+        """
         return _last_notices(self.to(Audience.PERSONS))
 
     def letter_before_cancellation(self) -> Message | None:
-        """Return the oldest letter whose readers have not all heard of the cancellation."""
+        """Return the oldest letter whose readers have not all been informed of the incident's cancellation, or None."""
         notices = [
             message
             for message in self.to(Audience.PERSONS)
@@ -92,7 +103,10 @@ class Log:
         return next((notice for notice, _ in _last_notices(notices) if not notice.snapshot.coverage.is_cancelled), None)
 
     def has_reached(self, persons: int) -> bool:
-        """Return whether the notices so far have reached that many persons, as far as they were counted."""
+        """Return whether the notices so far have reached at least `persons` persons.
+
+        An uncounted notice reaches them all.
+        """
         return sum(size or persons for _, size in self.last_notices()) >= persons
 
 
@@ -112,9 +126,9 @@ def _last_notices(messages: Sequence[Message]) -> list[tuple[Message, int]]:
 def _after_notice(groups: list[tuple[Message, int]], notice: Message) -> list[tuple[Message, int]]:
     total = notice.snapshot.coverage.counts.get(PERSONS, 0)
     reached = sum(size for _, size in groups)
-    # A new item makes everybody 未通知 again, so a notice to those goes to the same persons.
+    # A new data item makes everybody "not notified" (未通知) again, so a notice to that group goes to the same persons.
     tells_more = any(has_new_items(earlier.snapshot.coverage, notice.snapshot.coverage) for earlier, _ in groups)
-    # A counted notice to 未通知の本人 reaches them only beyond those who have had none.
+    # But if such a notice has a number, it goes first to those who have had none, and only the surplus are repeats.
     is_split = notice.reach == Reach.OWED and notice.persons and total
     is_for_readers = notice.reach in (Reach.TOLD, Reach.ADDED)
     is_repeat = is_for_readers or (tells_more and not is_split)
@@ -138,7 +152,10 @@ def _without(groups: list[tuple[Message, int]], persons: int) -> list[tuple[Mess
 
 @request_cached
 def logs_of(keys: tuple[int, ...]) -> dict[int, Log]:
-    """Return the logs by incident, in four queries for any number. It takes one where nobody was told."""
+    """Return a dict from incident ID to its message log.
+
+    It takes four queries for any number of incidents, or one if no messages were sent.
+    """
     logs: dict[int, Log] = defaultdict(Log)
     for message in sorted(_messages(records_of(keys)), key=lambda message: (message.day, message.record.pk)):
         logs[message.record.incident_id].messages.append(message)
@@ -161,7 +178,11 @@ def _messages(records: Sequence[FactRecord]) -> Iterator[Message]:
 
 
 def _of_paper(paper: Statement, record: FactRecord, tellings: dict[int, Telling]) -> Message:
-    """The paper's own line among the tellings may have corrected its group and its number."""
+    """Build the `Message` for a sent document.
+
+    The document's own `Telling` row, if any, overrides its group and number of persons, which may have been corrected
+    there.
+    """
     reach = (paper.coverage or {}).get("reach", "")
     persons = (paper.coverage or {}).get("recipients")
     own_line = tellings.get((vars(paper)["options"] or {}).get("telling", 0))

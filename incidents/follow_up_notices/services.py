@@ -1,4 +1,4 @@
-"""Records what an audience was told, and why one is not told of a change."""
+"""Services that record the facts an audience was given, and the reason for not informing one of a change."""
 
 from dataclasses import asdict, replace
 from datetime import date
@@ -18,14 +18,16 @@ from nerima_core.organization.locks import lock_and_authorize
 
 
 def record_paper(paper: Statement, *, actor: Actor, action: str = "issue_statement") -> None:
-    """Store the present facts of each of its incidents, and the version of the account that it was made from."""
+    """Store a `FactRecord` for each of the document's incidents, with its current facts and the explanation version
+    used.
+    """
     versions = {paper.incident_id: paper.account_version_id} | dict(
         paper.joint.values_list("incident", "account_version")
     )
     for key, version in versions.items():
         incident = Incident.objects.get(pk=key)
         snapshot = present_snapshot(incident)
-        if not incident.data_items:  # 「調査中」 covers none of the items that are found later
+        if not incident.data_items:  # "under investigation" (調査中) covers none of the items found later
             snapshot = replace(
                 snapshot, coverage=replace(snapshot.coverage, item_additions=incident.item_additions - 1)
             )
@@ -33,7 +35,10 @@ def record_paper(paper: Statement, *, actor: Actor, action: str = "issue_stateme
 
 
 def record_telling(telling: Telling, *, actor: Actor, action: str) -> None:
-    """A call or a visit is taken to give the facts of the moment at which it is entered, and the account of its day."""
+    """Store a `FactRecord` for a call or visit to the persons or the press. Other audiences get none.
+
+    The contact is assumed to convey the facts as of now, and the public explanation that was confirmed by its date.
+    """
     if telling.audience in (Audience.PERSONS, Audience.PRESS):
         record = FactRecord.objects.filter(telling=telling).first()
         record = record or FactRecord(incident=telling.incident, telling=telling)
@@ -59,7 +64,10 @@ def _store(record: FactRecord, snapshot: Snapshot, actor: Actor, action: str) ->
 
 @transaction.atomic
 def waive_update(incident: Incident, *, audience: str, reason: str, lock: int, on: date, actor: Actor) -> Incident:
-    """End the task of the update whose key is `audience`. Raises ReasonRequired, StaleEdit, DomainError."""
+    """Record the reason for not sending the follow-up notice whose key is `audience`, which ends its task.
+
+    Raises ReasonRequired, StaleEdit, DomainError.
+    """
     incident = lock_and_authorize(incident, actor, "waive_update")
     incident.check_lock(lock)
     if not reason.strip():

@@ -1,4 +1,4 @@
-"""The named facts of an incident at one moment, and what a report to the Commission compares of two."""
+"""Snapshots of an incident's facts at one moment, and their comparison for follow-up reports to the Commission."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -45,9 +45,9 @@ _LABELS = {
     "media": "媒体",
 }
 _RISKS = ("has_special_care", "risks_property", "is_wrongful")
-# No report prints these. A further one still names their change.
+# No report prints these facts, but a follow-up report still lists changes to them.
 _UNPRINTED = ("kind", *_RISKS)
-# Once one of these is known, the page of an issued paper shows it as a change.
+# When one of these goes from blank to known, the page of an issued document shows it as a change.
 _PENDING = ("figures", "occurred", "items", "cause")
 _PROSE = ("summary", "cause", "damage")
 _CHOICES = {"actor": ActorKind, "recipient": Recipient, "recovery": Recovery}
@@ -85,9 +85,10 @@ class Snapshot:
 
 @dataclass(frozen=True)
 class Change:
-    """One fact that differs. A paper does not quote what `is_prose`: the old text may have named somebody.
+    """One fact that differs between two snapshots of an incident.
 
-    One that `is_owed` makes untrue what was printed. Any other may be told.
+    `is_prose`: it is free text, whose old value a document never quotes, because it may have named a person.
+    `is_owed`: the change makes a printed statement untrue, so it must be reported. Reporting other changes is optional.
     """
 
     label: str
@@ -99,7 +100,7 @@ class Change:
 
 
 def snapshot_of(incident: Incident, counts: Sequence[Quantity], heads: Sequence[str] = ()) -> Snapshot:
-    """Return the present facts. `counts` are the affected figures."""
+    """Return a snapshot of the incident's current facts. `counts` are its affected figures."""
     columns = ("summary", "cause", "actor", "actor_note", "recipient", "recovery", "finder", "media")
     is_unknown = {
         "occurred": occurrence.is_unknown(incident.occurred_on),
@@ -136,7 +137,10 @@ def _item_words(incident: Incident) -> str:
 
 
 def compare(then: Snapshot, now: Snapshot, *, with_new: bool = False) -> list[Change]:
-    """Return what has changed; `with_new` also each fact that was blank."""
+    """Return the facts that differ between two snapshots.
+
+    `with_new` also includes every fact that was blank and is now set.
+    """
     changes = []
     for name, label in _LABELS.items():
         if _differs(name, then, now) or (with_new and not then.words(name) and now.facts[name]):
@@ -156,7 +160,7 @@ def _differs(name: str, then: Snapshot, now: Snapshot) -> bool:
         return False
     if name in _RISKS:
         return bool(then.facts[name]) != bool(now.facts[name])
-    if name == "receivers" and not after:  # an earlier release took the number of persons for it
+    if name == "receivers" and not after:  # an earlier release filled it in with the number of persons
         return False
     if name == "items":
         return not before or has_other_items(then.coverage, now.coverage)
@@ -170,7 +174,10 @@ def was_printed(name: str, then: Snapshot) -> bool:
 
 
 def _is_untrue(name: str, then: Snapshot, now: Snapshot) -> bool:
-    """Progress leaves a dated report true."""
+    """Return whether the change to the fact `name` makes the earlier report untrue.
+
+    Mere progress, such as further recovery of the data, does not.
+    """
     before = then.facts[name]
     after = now.facts[name]
     if name == "figures":
@@ -181,11 +188,14 @@ def _is_untrue(name: str, then: Snapshot, now: Snapshot) -> bool:
         return (before, after) != (SecondaryDamage.FEARED, SecondaryDamage.NONE)
     if name == "recovery":
         return (before, after) not in _PROGRESS
-    return bool(alphanumerics(before) != alphanumerics(after))  # a presumed cause that is confirmed has the same words
+    return bool(alphanumerics(before) != alphanumerics(after))  # confirming a presumed cause keeps its text
 
 
 def _has_other_figures(then: Coverage, now: Coverage) -> bool:
-    """A breakdown or a further unit only adds to what was said, and so does the confirmation of a rough count."""
+    """Return whether the current counts contradict the earlier ones.
+
+    Adding a breakdown or another unit does not, and neither does confirming an approximate count as exact.
+    """
     if any(now.counts.get(unit) != number for unit, number in then.counts.items()):
         return True
     is_confirmed = now.certainty == Certainty.EXACT and not then.is_upper_bound

@@ -1,4 +1,4 @@
-"""The tasks for the audiences that were told something which is no longer so."""
+"""Tasks to inform audiences that something they were told about an incident is no longer true."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -24,7 +24,10 @@ _NEW_FACTS = TimelineEvent.history.filter(incident=OuterRef("pk"), is_unread=Tru
 
 
 class Untold(NamedTuple):
-    """The updates that one task stands for. `words` are its fields, where they are not those of the source."""
+    """The outstanding follow-up notices that one task covers.
+
+    `words` overrides the task source's default task fields.
+    """
 
     incident: Incident
     updates: Sequence[Update]
@@ -33,7 +36,11 @@ class Untold(NamedTuple):
 
 @register
 class UpdatesOwed(TaskSource):
-    """Each further report is a task, and so is a change after a notice that the law required. The rest share one."""
+    """Tasks to send follow-up notices about incidents whose facts changed after they were announced.
+
+    Each follow-up report to the Commission, and each update to a legally required notice, is its own task. An
+    incident's other updates share one.
+    """
 
     code = "incident_updates"
     title = "伝えた内容と異なる事故"
@@ -61,7 +68,7 @@ class UpdatesOwed(TaskSource):
         for case in cases:
             updates = updates_of(case, duties[case], logs[case.pk], standings[case.pk])
             found += self._untold(case, duties[case], [update for update in updates if update.is_task])
-        # The home reads only the first ones.
+        # Legal duties come first, because the home page shows only the first tasks.
         return sorted(found, key=lambda untold: "duty" not in untold.words)
 
     def _untold(self, case: Incident, duties: Duties, updates: Sequence[Update]) -> Iterator[Untold]:
@@ -71,9 +78,10 @@ class UpdatesOwed(TaskSource):
                 yield Untold(case, [update], words | {"key": f"{self.key_of(case)}:{update.key}"})
             else:
                 others.append(update)
-        if reviews := [update for update in others if update.audience == REVIEW]:  # the others wait for it
+        # the other updates wait for this review
+        if reviews := [update for update in others if update.audience == REVIEW]:
             words = {"verb": "対外説明を見直す", "button": "見直し", "step_url": account_url(case)}
-            # It decides whether a notice that the law required is owed again, so no other task may hide it.
+            # The review decides whether a legally required notice is due again, so no other task may hide it.
             yield Untold(case, reviews, words | ({"duty": reviews[0].title} if duties.notice.articles else {}))
         elif [update.key for update in others] == [PUBLIC]:
             url = reverse("decide_publication", args=[case.pk])
@@ -91,7 +99,9 @@ class UpdatesOwed(TaskSource):
 
 
 def _legal_words(update: Update, duties: Duties) -> dict[str, str]:
-    """Return the words of an update that follows a report or a notice under the law; nothing for any other."""
+    """Return the task fields for an update to a report or to a legally required notice, or an empty dict
+    for any other.
+    """
     if update.law:
         return report_task("続報", Law(update.law), duties) | {"button": UpdatesOwed.button}
     if update.audience != Audience.PERSONS or not duties.notice.articles:

@@ -1,4 +1,7 @@
-"""Finds the audiences to whom something was printed that is no longer so. Each is owed a further word or a reason."""
+"""Finds the audiences that were given information about an incident that is no longer true.
+
+Each needs a follow-up notice, or a recorded reason for not sending one.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -19,7 +22,7 @@ from nerima_core.common.breach_rules import Law
 from nerima_core.history.fact_snapshots import ChangedFact
 from nerima_core.printing.prose.placeholders import alphanumerics
 
-REVIEW = "account"  # in place of an audience: the account is 要見直し, and somebody has heard of the incident
+REVIEW = "account"  # a pseudo-audience: the explanation needs review (要見直し) and someone was informed
 _TITLES: dict[str, str] = {
     REVIEW: "対外説明の見直し",
     Audience.STATE: f"{COMMISSION}への続報",
@@ -33,11 +36,12 @@ _VERBS: dict[str, str] = {Audience.STATE: "報告", Audience.PERSONS: "通知", 
 
 @dataclass(frozen=True)
 class Update:
-    """What one audience has not heard. The public page has no `last` message and no `kind` of paper.
+    """The changes to an incident that one audience has not been informed of.
 
-    One that `is_duty` is among the incident's duties too, and has their task and their step.
-    One that `is_posting` is about the release on the public page; `to_post` is a later one that is still true.
-    `persons` says how many have had a notice that reads otherwise, where they were counted.
+    An update for the public page has no `last` message and no `kind` of document.
+    `is_duty`: it is also one of the incident's legal duties, and uses that duty's task and step.
+    `is_posting`: it concerns the press release on the public page. `to_post` is a later release that is still true.
+    `persons`: how many persons received an outdated notice, if they were counted.
     """
 
     incident: Incident
@@ -88,7 +92,9 @@ class Update:
 
     @property
     def waiver(self) -> str:
-        """The office's reason for not telling holds only for the changes that it was given for."""
+        """The office's reason for not sending this update, or "" if there is none that covers all of its current
+        changes.
+        """
         waiver = (self.incident.waived_updates or {}).get(self.key)
         if not waiver:
             return ""
@@ -102,7 +108,10 @@ class Update:
 
 
 def watched(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
-    """Narrow to those that can owe a further word. One that an earlier release ended owes no paper."""
+    """Filter to the incidents that may need a follow-up notice or a correction of the public page.
+
+    An incident that an earlier release closed or cancelled needs no follow-up document.
+    """
     ended = (IncidentStatus.CLOSED, IncidentStatus.CANCELLED)
     is_left = Q(status__in=ended, owes_updates=True) & ~Q(pk__in=disposed_incidents().values("document"))
     was_told = Q(status=IncidentStatus.OPEN, pk__in=FactRecord.objects.values("incident"))
@@ -111,7 +120,10 @@ def watched(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
 
 
 def may_owe_update(incident: Incident, standing: ExplanationStatus) -> bool:
-    """Narrow `watched` further. Most published incidents are over, and their page has the present version."""
+    """Return whether the incident may need a follow-up notice, as a cheap check after `watched`.
+
+    Most published incidents are closed, and their public page already shows the current explanation.
+    """
     is_over = incident.status == IncidentStatus.CLOSED and not incident.owes_updates
     return not is_over or standing.may_be_untrue or standing.page != standing.version
 
@@ -119,13 +131,16 @@ def may_owe_update(incident: Incident, standing: ExplanationStatus) -> bool:
 def updates_of(
     incident: Incident, duties: Duties, log: Log | None = None, standing: ExplanationStatus | None = None
 ) -> list[Update]:
-    """Return those of all audiences, waived or not. A list passes what it has read for all its incidents."""
+    """Return the incident's follow-up updates for all audiences, including waived ones.
+
+    Pass `log` and `standing` if they were already loaded for a list of incidents.
+    """
     if incident.status == IncidentStatus.CANCELLED:
         return list(cancellation_updates(incident, log)) if incident.owes_updates else []
     standing = standing or explanation_status(incident)
     if incident.status == IncidentStatus.OPEN or (incident.status == IncidentStatus.CLOSED and incident.owes_updates):
         log = log or logs_of((incident.pk,))[incident.pk]
-    else:  # only the public page goes on speaking of it
+    else:  # only the public page can still need an update
         log = Log()
     updates = [*_review(incident, duties, log, standing), *_report_updates(incident, duties, log)]
     if standing.version:
@@ -140,19 +155,24 @@ def paper_updates(incident: Incident, duties: Duties) -> list[Update]:
 
 
 def cancellation_updates(incident: Incident, log: Log | None = None) -> Iterator[Update]:
-    """Yield the persons and the press while they hold a paper and have not heard of the cancellation."""
+    """Yield an update for the persons and for the press, if they got a document but were not told of the
+    cancellation.
+    """
     log = log or logs_of((incident.pk,))[incident.pk]
     change = ChangedFact("事故の扱い", "事故として対応", f"取消し（{incident.cancel_reason}）")
     if letter := log.letter_before_cancellation():
         yield Update(incident, Audience.PERSONS, [change], letter)
-    # The press gets no paper about a cancelled incident, so here a call replaces its release.
+    # No press release is issued about a cancelled incident, so a phone call counts as the retraction.
     release = log.last_to(Audience.PRESS)
     if release and not log.to(Audience.PRESS)[-1].snapshot.coverage.is_cancelled:
         yield Update(incident, Audience.PRESS, [change], release)
 
 
 def _report_updates(incident: Incident, duties: Duties, log: Log) -> Iterator[Update]:
-    """A 確報 that is still to come will tell the changes, so it gets no second task."""
+    """Yield an update for each law under which the facts have changed since the last report to the Commission.
+
+    A law whose final report (確報) is still due is skipped, because that report will cover the changes.
+    """
     for law in Law:
         last = log.last_to(Audience.STATE, law)
         follow_ups = [follow_up for follow_up in duties.follow_ups if follow_up.law == law]
@@ -167,7 +187,11 @@ def _report_updates(incident: Incident, duties: Duties, log: Log) -> Iterator[Up
 
 
 def _review(incident: Incident, duties: Duties, log: Log, standing: ExplanationStatus) -> Iterator[Update]:
-    """Only a call that the law asked for raises a task. The cause is an item of that notice (規則第45条)."""
+    """Yield an update to review the public explanation if its facts changed after outsiders were informed.
+
+    A phone call counts only if the law required the notice. The cause is a required item of that notice (規則第45条),
+    so a changed cause counts even if no explanation exists yet.
+    """
     called = [notice for notice, _ in log.last_notices() if duties.notice.articles and (notice.paper or notice.reach)]
     has_paper = any(message.paper and message.audience != Audience.STATE for message in log.messages)
     if standing.may_be_untrue and (standing.page or has_paper or called):
@@ -188,10 +212,10 @@ def account_updates(
     account: PublicExplanation,
     asked: Collection[str],
 ) -> list[Update]:
-    """Return the audiences whose last version reads otherwise than `account`.
+    """Return an update for each audience whose last version of the public explanation differs from `account`.
 
-    One that was told without a version counts only if it is among those `asked` about, so that neither the upgrade
-    nor a call that is entered late raises a task.
+    An audience that was informed without a version counts only if it is in `asked`, so that neither the upgrade nor a
+    call entered late creates a task.
     """
 
     def news(message: Message | None, key: str) -> list[ChangedFact]:
@@ -199,11 +223,11 @@ def account_updates(
         return differences(standing.held(message.version), account, key) if message and is_compared else []
 
     updates = []
-    # Where everybody is owed the notice again, that duty is the task, and only an exemption ends it.
+    # If everybody must be notified again, that legal duty is already a task, and only an exemption ends it.
     if duties.notice.groups.told or not duties.notice.is_open:
         behind = []
         for notice, size in log.last_notices():
-            # Those whom the added items do concern are the duty's to count.
+            # The legal duty already counts the persons whom the added items concern.
             limited = [ITEMS] if duties.notice.groups.unaffected else []
             if changes := [change for change in news(notice, Audience.PERSONS) if change.label not in limited]:
                 behind.append(Update(incident, Audience.PERSONS, changes, notice, StatementKind.NOTICE, persons=size))
@@ -212,7 +236,7 @@ def account_updates(
     if changes := news(release, Audience.PRESS):
         updates.append(Update(incident, Audience.PRESS, changes, release, StatementKind.PRESS_RELEASE))
     if standing.page and (changes := differences(PublicExplanation.of(standing.page), account, PUBLIC)):
-        return [*updates, Update(incident, PUBLIC, changes)]  # its correction takes an outdated release down
+        return [*updates, Update(incident, PUBLIC, changes)]  # correcting the page takes down an outdated release
     posted = next((message for message in reversed(log.messages) if message.is_posted), None)
     changes = [change for change in news(posted, POSTING) if not (posted and posted.version and only_adds(change))]
     if changes:
@@ -221,7 +245,10 @@ def account_updates(
 
 
 def _lost_posting(incident: Incident, log: Log, standing: ExplanationStatus) -> Iterator[Update]:
-    """Persons who got no notice may have been left to read the release that was taken down."""
+    """Yield an update if the incident has a substitute for notifying the persons and its posted release was taken down.
+
+    Persons who got no notice may have been expected to read that release.
+    """
     if (
         log.messages
         and not any(message.is_posted for message in log.messages)
@@ -241,7 +268,10 @@ def _posting_update(
 
 
 def is_still_true(release: Message, standing: ExplanationStatus) -> bool:
-    """Return whether the account has only gained lines since. One without a version holds until the next one."""
+    """Return whether the press release is still accurate, because the public explanation has only gained lines since.
+
+    A release made without a version counts as accurate while the explanation has only one version.
+    """
     if standing.account is None or standing.may_be_untrue:
         return False
     if not release.version:

@@ -1,6 +1,6 @@
-"""Gives the rows of earlier releases, once at the upgrade, what those releases read from the trail and from words.
+"""A one-time upgrade that stores the facts which earlier releases derived from the audit trail and from free text.
 
-It reads as they did, so that the upgrade neither raises a duty nor drops one. Nothing else may use it.
+It derives them as those releases did, so that the upgrade neither creates nor drops a duty. No other code may use it.
 """
 
 import re
@@ -42,7 +42,7 @@ _CALLS = Q(audience__in=(Audience.PERSONS, Audience.PRESS), fact_record=None)
 
 
 class _Source(NamedTuple):
-    """An unsaved record, and the moment whose facts it is to hold."""
+    """An unsaved `FactRecord`, and the moment whose facts it should store."""
 
     moment: datetime
     record: FactRecord
@@ -50,7 +50,10 @@ class _Source(NamedTuple):
 
 @transaction.atomic
 def convert() -> None:
-    """Convert whatever has not been converted. A second run finds nothing."""
+    """Create the missing fact records for earlier releases' documents, calls and exemptions, and upgrade related rows.
+
+    Running it again changes nothing.
+    """
     _name_the_commission()
     _count_judged_items()
     _total_published_figures()
@@ -69,7 +72,10 @@ def convert() -> None:
 
 
 def facts_at(incident: Incident, moment: datetime | None) -> tuple[object, ...]:
-    """Return the named facts at a moment, or at present, and the other columns that a draft prints."""
+    """Return the incident's (snapshot, remarks, is_encrypted) as of `moment`, or as of now if it is None.
+
+    Together these are the facts that a draft prints.
+    """
     moment = moment or datetime.max.replace(tzinfo=UTC) - timedelta(days=1)
     then = _version_at(incident, moment)
     snapshot = snapshot_of(then, _counts_at(incident, moment), _heads_at(incident, moment))
@@ -86,7 +92,9 @@ def _with_exemption_record() -> list[int]:
 
 
 def _own_lines() -> set[int]:
-    """Return the tellings that stand for the sending of a paper, whose record is the paper's."""
+    """Return the IDs of the `Telling` rows that record a document's sending, and so share the document's
+    fact record.
+    """
     options = Dispatch.objects.filter(kind=Statement.PAPER_KIND).values_list("options", flat=True)
     return {given["telling"] for given in options if "telling" in given}
 
@@ -136,7 +144,7 @@ def _heads_at(incident: Incident, moment: datetime) -> list[str]:
 
 
 def _typed_items(paper: Statement | None) -> list[str]:
-    """Return the items that were typed into a paper while its incident had none."""
+    """Return the data items that a document listed, including those typed into it while its incident had none."""
     items = list((paper.coverage or {}).get("items", ())) if paper else []
     if paper is None or STAND_IN not in items:
         return items
@@ -151,7 +159,10 @@ def _added(before: Sequence[str], now: Sequence[str]) -> list[str]:
 
 
 def _count_judged_items() -> None:
-    """Mark the denied heads that were waiting for a new answer. Any other answer covers the present items."""
+    """Fill in `judged_additions` on the "no" answers of unfinished incidents.
+
+    An answer given before data items were added is marked as needing review. Any other covers the current items.
+    """
     answers = DutyAnswer.objects.filter(judged_additions=None, reply=DutyReply.NO)
     for answer in answers.filter(incident__in=Incident.objects.unfinished()).select_related("incident"):
         incident = answer.incident
@@ -165,7 +176,10 @@ def _count_judged_items() -> None:
 
 
 def _total_published_figures() -> None:
-    """Earlier releases listed the rows without their total, which is no other fact."""
+    """Add the total to stored published counts that lack it.
+
+    Earlier releases listed the rows without their total, and that must not look like a changed fact.
+    """
     for incident in Incident.objects.filter(published_facts__isnull=False):
         counts = list(incident.quantities.filter(counted=Counted.AFFECTED, is_removed=False))
         listed = "、".join(map(str, counts))

@@ -1,4 +1,4 @@
-"""The page that shows each audience's differences, and takes the reason for not telling one of them."""
+"""The page that shows what has changed for each audience, and records a reason for not sending a follow-up notice."""
 
 from collections.abc import Sequence
 from functools import cached_property

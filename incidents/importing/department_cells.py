@@ -1,4 +1,4 @@
-"""所管のセル: where one department's name ends and the next begins."""
+"""Splits an imported department (所管) cell into separate department names."""
 
 import re
 from collections.abc import Callable
@@ -6,19 +6,20 @@ from collections.abc import Callable
 from incidents.cases.sharing import Shared, parse
 
 _LISTED = re.compile(r"[、,，､/／;；](?![^（(]*[）)])")
-# These stand between two names, and within one: 文化・生涯学習課, or a name wrapped in a narrow column.
+# These can separate two names or occur inside one, as in 文化・生涯学習課 or a name wrapped in a narrow column.
 _JOINTS = re.compile(r"(\s*(?:[・･]|および|及び)\s*|\s+)(?![^（(]*[）)])")
 _ABOVE = ("部", "局", "委員会", "区長", "市長", "町長", "村長", "知事")
 _ENDS_A_NAME = re.compile(r"(?:[課室係班所館園校場署院会局部）)]|担当|センター|プラザ|ホーム|グループ|チーム)\d*\Z")
-# What is no department by itself: 区民事務所 担当課, 収納課 収納係, 学務課 （指導監督）.
+# Words that continue the previous name and are not departments themselves: 区民事務所 担当課, 収納課 収納係, 学務課
+# （指導監督）.
 _FOLLOWS = re.compile(r"(?:担当)?[課室]|センター|.*[係班]|[（(].*")
-_MOST_WORDS = 6  # of one name
+_MOST_WORDS = 6  # in one department name
 
 
 def departments_in(cell: str, is_known: Callable[[str], bool] = lambda name: False) -> list[Shared]:
-    """所管 of a cell. A name that `is_known` stays whole; any other ends as names of offices do.
+    """Split a department (所管) cell into its departments. Raises ValueError if `parse` rejects them.
 
-    ValueError as incidents.sharing.
+    A name that `is_known` accepts stays whole. Any other name ends at a typical suffix of an office's name, such as 課.
     """
     names = [name for part in _LISTED.split(cell) if part.strip() for name in _names(part.strip(), is_known)]
     return parse("\n".join(names))
@@ -42,7 +43,7 @@ def _names(text: str, is_known: Callable[[str], bool]) -> list[str]:
 
 
 def _goes_on(name: str, joint: str, word: str, is_known: Callable[[str], bool]) -> bool:
-    """Whether `word` belongs to the name before it."""
+    """Return whether `word` continues the department name `name` rather than starting a new one."""
     if _FOLLOWS.fullmatch(word):
         return True
     if not word or is_known(name):
@@ -53,7 +54,10 @@ def _goes_on(name: str, joint: str, word: str, is_known: Callable[[str], bool]) 
 
 
 def _joined(words: list[str], joints: list[str]) -> str:
-    """One name; a line break within it leaves nothing, one behind a unit above it a space."""
+    """Join `words` into one department name.
+
+    A line break is dropped, but becomes a space after a parent unit's name.
+    """
     name = words[0]
     for joint, word in zip(joints, words[1:], strict=True):
         is_wrapped = "\n" in joint and not name.endswith(_ABOVE)

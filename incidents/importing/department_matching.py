@@ -1,4 +1,4 @@
-"""所管の照合: the names in a file's 所管 cells against the organization."""
+"""Matches the names in an import file's department (所管) cells to the organization's departments."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -14,18 +14,22 @@ from nerima_core.exchange.cells import UnknownValueError
 from nerima_core.exchange.departments import DepartmentBook
 from nerima_core.organization.models import Department, DepartmentKind
 
-# Behind a name: the department no longer exists, and only its name is to be kept.
+# A suffix on a name, meaning that the department no longer exists and only its name is stored.
 NAME_ONLY = "（名称のみ）"
 _NEAREST = 3
 
 
 def names_key(text: str) -> str:
-    """Names as they are compared, however they are parted."""
+    """Return a comparison key for department names that ignores how they are separated and the "name only" suffix."""
     return name_key(text.replace(NAME_ONLY, "")).replace("・", "")
 
 
 class Directory:
-    """The departments of all times. With `asks`, a name that means none or several is a question, else it is kept."""
+    """A lookup of all past and current departments by name, for an import.
+
+    If `asks` is set, a name that matches no department or several becomes a question to the user. Otherwise it is kept
+    as text.
+    """
 
     def __init__(self, today: date, *, asks: bool) -> None:
         self.book, self.today, self.asks = DepartmentBook(), today, asks
@@ -34,15 +38,17 @@ class Directory:
         self.labels = {self.book.label(row): row.name for row in sections if row.exists_on(today)}
 
     def knows(self, name: str) -> bool:
-        """Whether a department ever bore the name."""
+        """Return whether any section (課), past or current, has had this name."""
         return any(row.kind == DepartmentKind.SECTION for row in self.book.by_key.get(name_key(name), []))
 
     def tied(self, shared: Iterable[Shared | IncidentDepartment], day: PartialDate) -> dict[str, Department]:
-        """name → the department that it means for an incident of that date."""
+        """Return a dict from each name in `shared` to the department that it refers to for an incident on `day`."""
         return tied(self.book, [one.name for one in shared], day, self.today)
 
     def are_same(self, said: Sequence[Shared], stored: Sequence[Shared | IncidentDepartment], day: PartialDate) -> bool:
-        """Whether a cell names the departments of an incident, in whatever order or spelling."""
+        """Return whether an imported cell names the same departments as the stored incident, in any
+        order or spelling.
+        """
         if names_key("".join(one.name for one in said)) == names_key("".join(one.name for one in stored)):
             return True
         known = self.tied([*said, *stored], day)
@@ -50,7 +56,11 @@ class Directory:
         return ours == theirs
 
     def spelt(self, said: Sequence[Shared], stored: Sequence[Shared], told: Told | None) -> list[Shared]:
-        """The names to store: of a department that the incident has already, its spelling. UnknownValueError."""
+        """Return the imported departments with the names to store, keeping the incident's spelling for those it already
+        has.
+
+        Raises UnknownValueError if `asks` is set and a new name matches no single department.
+        """
         if told is None:
             return list(said)
         known = self.tied([*said, *stored], told.occurred_on)
@@ -61,14 +71,17 @@ class Directory:
             if self.asks and key not in before and one.name not in known and not one.name.endswith(NAME_ONLY):
                 raise self._question(one, told.occurred_on)
             name = before.get(key) or one.name.removesuffix(NAME_ONLY).strip()
-            # Counts go by name, so one department has one spelling; a printed table's stays as printed.
+            # Statistics group by name, so use the department's own spelling. A printed table's names stay as printed.
             if self.asks and isinstance(key, Department) and key not in before:
                 name = key.name if self.tied([Shared(key.name)], told.occurred_on).get(key.name) == key else name
             found.setdefault(key, one._replace(name=name))
         return list(found.values())
 
     def _question(self, unknown: Shared, day: PartialDate) -> UnknownValueError:
-        """The nearest names come first; a choice keeps the role that stands behind the name."""
+        """Return the error that asks the user to choose a department for an unknown or ambiguous name.
+
+        The closest names come first. Each choice keeps the role that follows the name.
+        """
         name = unknown.name
         bearers = self.book.bearers(name, day.end or self.today) or self.book.bearers(name, self.today)
         if bearers:

@@ -1,4 +1,6 @@
-"""行の事実: when, by whom and how many, from 内容 and from the columns that other offices have for them."""
+"""Parses an imported row's dates, responsible party and counts, from its description (内容) or from
+separate columns.
+"""
 
 import re
 from collections.abc import Collection, Mapping
@@ -20,34 +22,39 @@ from nerima_core.exchange.cells import UnknownValueError, used
 from nerima_core.exchange.drafts import Remark
 
 TOLD, OCCURRED, NOTICED, YEAR, ACTOR = "内容", "発生日", "発覚日", "年度", "発生元"
-# Each heading with the unit of a bare number under it.
+# Maps each count column's heading to the unit assumed for a bare number in it.
 COUNTS = {"件数・人数": "", "件数": "件", "世帯数": "世帯", "人数": PERSONS}
 ITEMS = "個人情報の項目"
 HEADINGS = (TOLD, OCCURRED, NOTICED, YEAR, ACTOR, ITEMS, *COUNTS)
 _NOUGHT = re.compile(r"[0０]\s*[^\W\d]{0,3}")
-_POINT_NOUGHT = re.compile(r"(?<=\d)\.00?\Z")  # 2.0, as programs export a whole number
+_POINT_NOUGHT = re.compile(r"(?<=\d)\.00?\Z")  # some programs export a whole number as 2.0
 _SUBJECT = re.compile(r"(?P<actor>.{3,10}?)(?:の?(?:職員|従業員|社員|担当者))?(?:が|において)")
 _NOTED = re.compile(r"(?P<actor>[^（(:：]+)(?:[（(:：](?P<note>[^（()）]*)[）)]?)?")
 
 
 @dataclass
 class RowFacts:
-    """What the cells of a row say together; `told` is None where a heading has one of the `faults`."""
+    """The facts parsed from one imported row.
+
+    `faults` maps a column heading to its error. `told` is None if there are any errors.
+    """
 
     told: Told | None = None
     noticed_on: PartialDate = BLANK
-    names_actor: bool = True  # false where the file has no place for it
+    names_actor: bool = True  # false if the file does not state the responsible party
     faults: dict[str, ValueError] = field(default_factory=dict)
     remarks: list[Remark] = field(default_factory=list)
 
 
 def is_list(headings: Collection[str]) -> bool:
-    """Whether a file has its dates in columns of their own, and not in 内容 as a printed table has."""
+    """Return whether the file has separate date columns, unlike a printed table, whose dates are in the description
+    (内容).
+    """
     return OCCURRED in headings or NOTICED in headings
 
 
 def read(cells: Mapping[str, str]) -> RowFacts:
-    """The facts of a row; `cells` has those of HEADINGS that the file has."""
+    """Parse an imported row's dates, responsible party and counts. `cells` maps the file's `HEADINGS` to their text."""
     row = RowFacts()
     year = _year(row, cells.get(YEAR, ""))
     row.noticed_on = _noticed(row, _spelt_out(cells.get(NOTICED, ""), cells.get(OCCURRED, ""), year), year)
@@ -94,7 +101,9 @@ def _date(row: RowFacts, heading: str, cell: str, year: int | None) -> PartialDa
 
 
 def _spelt_out(cell: str, earlier: str, year: int | None) -> str:
-    """「同年7月2日」, 「同月5日」 and 「同日」 refer to the day of the row's earlier column."""
+    """Expand "same year", "same month" or "same day" (同年, 同月, 同日) at the start of `cell`, using the date in
+    `earlier`.
+    """
     with suppress(ValueError):
         if cell.startswith("同") and (day := told.day_in(earlier, year)).start:
             start = day.start
@@ -104,7 +113,7 @@ def _spelt_out(cell: str, earlier: str, year: int | None) -> str:
 
 
 def _noticed(row: RowFacts, cell: str, year: int | None) -> PartialDate:
-    """Of a period, the day on which it was first noticed."""
+    """Parse the discovery date (発覚日) cell, using the first day if it is a period, and blank if it is unknown."""
     if (ends := dates.split_period(cell)) and ends[0] and dates.no_end(ends[1]) == "":
         cell = ends[0].strip()
     day = _date(row, NOTICED, cell, year)
@@ -130,7 +139,10 @@ def _occurred(row: RowFacts, in_text: PartialDate, cell: str, year: int | None) 
 
 
 def _counts(row: RowFacts, cells: Mapping[str, str]) -> dict[str, list[Figure]]:
-    """By heading; a nought beside another column's figure says only that its unit was not counted."""
+    """Return a dict from each count column's heading to its parsed figures, adding any errors to `row`.
+
+    A zero is ignored if another column has a figure, because it only means that its unit was not counted.
+    """
     filled = {heading: _POINT_NOUGHT.sub("", cells[heading]) for heading in COUNTS if cells.get(heading)}
     counted = {heading: cell for heading, cell in filled.items() if not _NOUGHT.fullmatch(cell)} or filled
     found = {}
@@ -147,7 +159,10 @@ def _counts(row: RowFacts, cells: Mapping[str, str]) -> dict[str, list[Figure]]:
 def _merged(
     row: RowFacts, in_text: list[Figure], counts: Mapping[str, list[Figure]], cells: Mapping[str, str]
 ) -> list[Figure]:
-    """The figures of 内容 and of the columns, each once; a column's 不明 takes nothing from a figure in 内容."""
+    """Merge the figures from the description (内容) and the count columns, without duplicates.
+
+    "Unknown" (不明) in a column does not override a figure in the description. Conflicts are added to `row` as errors.
+    """
     found = list(in_text)
     for heading, own in counts.items():
         before = {(one.unit, one.of_what, one.is_gross): one for one in found}
@@ -176,9 +191,9 @@ def _merged(
 
 
 def _with_shared_total(earlier: list[Figure], later: list[Figure]) -> Read[list[Figure]]:
-    """Join two cells' figures. An unnamed number of persons in one is the total of the named ones in the other.
+    """Combine two cells' figures, treating an unlabelled number of persons in one as the total of those in the other.
 
-    Raises ValueError where it is less than they are.
+    Raises ValueError if that total is less than its parts.
     """
 
     def persons(cell: list[Figure]) -> list[Figure]:

@@ -1,4 +1,4 @@
-"""The rows of an incident file, put into the form in which the register reads them."""
+"""Normalizes the rows of an incident import file: merges continuation rows and separates department names."""
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -10,11 +10,11 @@ from incidents.importing.table_book import DEPARTMENTS, KIND, NUMBER
 from nerima_core.exchange.drafts import Remark
 from nerima_core.exchange.rows import Record
 
-_MERGED = 3  # cells merged with the row above that show a row without 番号 to be a part of it
+_MERGED = 3  # a row without a number (番号) continues the one above if this many cells are merged
 
 
 def one_row_each(records: Sequence[Record]) -> list[Record]:
-    """An incident that has a row for each of its departments, as one record."""
+    """Merge consecutive rows that repeat one incident for each of its departments into a single record."""
     found: list[Record] = []
     for record in records:
         if found and _continues(found[-1], record):
@@ -28,10 +28,13 @@ def one_row_each(records: Sequence[Record]) -> list[Record]:
 
 
 def list_departments(records: Sequence[Record], is_known: Callable[[str], bool]) -> None:
-    """Part the names of each 所管 cell by 「、」, so that a name which the user has matched is found in it."""
+    """Rewrite each department (所管) cell in place with its names separated by 「、」.
+
+    This lets a name that the user has matched to a department be found in the cell.
+    """
     names_in = cache(lambda cell: departments_in(cell, is_known))
     for record in records:
-        with suppress(ValueError):  # told at its cell later
+        with suppress(ValueError):  # the error is reported later, on the cell
             if len(names := names_in(record.cells.get(DEPARTMENTS, ""))) > 1:
                 record.cells[DEPARTMENTS] = "、".join(map(line_of, names))
 

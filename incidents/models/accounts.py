@@ -1,4 +1,4 @@
-"""対外説明: what the office writes of an incident for outsiders, one row for each time that it confirms the text."""
+"""The model for an incident's public explanation (対外説明), with one row for each version that the office confirms."""
 
 from django.db import models
 from django.db.models import Q
@@ -9,7 +9,10 @@ from nerima_core.history.models import TrackedModel
 
 
 class AccountVersion(TrackedModel):
-    """A row without a `number` is a draft, which only the upgrade leaves. No service changes a confirmed text."""
+    """One version of an incident's public explanation (対外説明): the text that the office wrote for outsiders.
+
+    A row without a `number` is a draft, which only the upgrade creates. No service changes a confirmed text.
+    """
 
     SHOWN_AT_CREATION = ("number", "summary", "state", "cause")
 
@@ -27,15 +30,15 @@ class AccountVersion(TrackedModel):
     actor_note = models.CharField("発生元の補足", max_length=80, blank=True)
     advice = models.TextField("注意のお願い", blank=True, validators=[long_text])
     contact = models.TextField("問合せ先", blank=True, validators=[long_text])
-    # By a department's word for what is counted, or for a unit: the office's.
+    # Maps a department's term for what is counted, or for a unit, to the office's public term.
     count_labels = models.JSONField("件数・人数の名称", default=dict, blank=True, editable=False)
-    # As incidents.public_explanation.facts gives them: all that stood beside the text, and what outsiders read of that.
+    # From incidents.public_explanation.facts: all the facts at confirmation, and those that are shown to outsiders.
     facts = models.JSONField("確定した時の事実", default=dict, blank=True, editable=False)
     shown = models.JSONField("公表する日付・件数など", default=dict, blank=True, editable=False)
     no_names = models.JSONField("氏名ではないと確認した語", default=list, blank=True, editable=False)
-    # The parts that were older than their facts, and that the office kept by a tick (incidents.rereading).
+    # The parts whose text predated their facts, and that the office confirmed as still correct (incidents.rereading).
     ticked_parts = models.JSONField("読み直して正しいと確認した欄", default=list, blank=True, editable=False)
-    # The audiences about which the office has been asked so far (incidents.follow_up_notices.updates).
+    # The audiences for which the office has been asked about a follow-up (incidents.follow_up_notices.updates).
     asked = models.JSONField("改めて伝えるかを判断した相手", default=list, blank=True, editable=False)
     is_on_page = models.BooleanField("公表ページに掲載", default=False, editable=False)
 

@@ -1,4 +1,4 @@
-"""The one record of what was told: an incident's facts as they stood at a paper, a call or an exemption."""
+"""The model that records an incident's facts as they were at a document, a call or a decision not to notify."""
 
 from django.db import models
 
@@ -10,9 +10,9 @@ from nerima_core.history.models import TrackedModel
 
 
 class FactRecord(TrackedModel):
-    """It belongs to a paper, a telling or a decision not to notify. A joint release has one for each incident.
+    """A snapshot of an incident's facts at the time of one document, contact or decision not to notify.
 
-    The primary key gives the order of these within one day.
+    A joint press release has one for each incident. The primary key orders records within a day.
     """
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="fact_records", verbose_name="事故")
@@ -22,15 +22,15 @@ class FactRecord(TrackedModel):
     telling = models.OneToOneField(
         Telling, models.PROTECT, null=True, blank=True, related_name="fact_record", verbose_name="報告・通知先"
     )
-    # What outsiders were told. Null counts as the empty account.
+    # The public explanation that outsiders were given. Null counts as an empty explanation.
     account_version = models.ForeignKey(
         AccountVersion, models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="対外説明"
     )
-    # The fields of incidents.duties.reported_facts.Exemption, but for its facts.
+    # The decision's fields of incidents.duties.reported_facts.Exemption, without the facts that it covered.
     exemption = models.JSONField("通知しない判断", null=True, blank=True, editable=False)
-    # The fields of incidents.duties.coverage.Coverage, which the law's duties read.
+    # The fields of incidents.duties.coverage.Coverage, from which the legal duties are evaluated.
     coverage = models.JSONField("通知・報告の範囲", editable=False)
-    # By name, as incidents.follow_up_notices.snapshots.snapshot_of gives them.
+    # The facts by name, as incidents.follow_up_notices.snapshots.snapshot_of returns them.
     facts = models.JSONField("伝えた内容", editable=False)
     # Only earlier releases wrote it.
     settled_cause = models.JSONField("再通知の確認が不要な原因", null=True, blank=True, editable=False)

@@ -7,7 +7,10 @@ from nerima_core.history.models import TrackedModel
 
 
 class ReleasePosting(TrackedModel):
-    """An issued paper never changes, so its posting is a row of its own."""
+    """The posting of a press release on the public pages.
+
+    It is a separate row because an issued document never changes.
+    """
 
     statement = models.OneToOneField(Statement, models.PROTECT, related_name="posting", verbose_name="書類")
     posted_on = models.DateField("掲載日")

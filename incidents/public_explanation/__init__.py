@@ -1,4 +1,4 @@
-"""The one account of an incident for outsiders (対外説明). No text of a department reaches them in any other way.
+"""An incident's single public explanation (対外説明). A department's text reaches outsiders only through it.
 
-Start at `versions.py` for what they are given, and at `services.py` for how the office confirms it.
+Start at `versions.py` for what outsiders are given, and at `services.py` for how the office confirms it.
 """

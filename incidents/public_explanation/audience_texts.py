@@ -1,4 +1,4 @@
-"""What each audience reads of a version, and how two versions differ for it."""
+"""Defines which parts of a public explanation each audience sees, and compares two versions for an audience."""
 
 from collections.abc import Mapping, Sequence
 
@@ -7,7 +7,7 @@ from incidents.public_explanation.versions import HARMED, PublicExplanation
 from nerima_core.history.fact_snapshots import ChangedFact
 
 PUBLIC = "public"
-POSTING = "posting"  # a press release that stands on the public page
+POSTING = "posting"  # a press release that is posted on the public page
 STATE = "現在の状況"
 ITEMS = "対象の情報"
 DAMAGE = "二次被害"
@@ -26,7 +26,7 @@ _OF_A_LETTER = {
     "問合せ先": "contact",
 }
 _OF_A_RELEASE = {"件名": "title", **_OF_A_LETTER, "件数・人数": "figures", "経過": "course"}
-# By audience, the label and the name of each thing that it reads.
+# For each audience, maps the label of each part that it sees to the `PublicExplanation` attribute.
 READINGS: dict[str, Mapping[str, str]] = {
     Audience.PERSONS: _OF_A_LETTER,
     Audience.PRESS: _OF_A_RELEASE,
@@ -56,14 +56,15 @@ def differences(then: PublicExplanation, now: PublicExplanation, audience: str) 
 
 
 def only_adds(change: ChangedFact) -> bool:
-    """Return whether every former line still stands."""
+    """Return whether the change keeps every line of the old text, so that it at most adds lines."""
     return set(change.before.splitlines()) <= set(change.after.splitlines())
 
 
 def is_progress(changes: Sequence[ChangedFact], now: PublicExplanation, *, has_recovered: bool) -> bool:
-    """Return whether all that was told stays true of its day.
+    """Return whether the changes are mere progress, so that what was announced was still true on its date.
 
-    `has_recovered`: more is recovered while the harm is the same, which explains another 現在の状況.
+    `has_recovered` means that more data was recovered and the harm is unchanged, which explains a new current status
+    (現在の状況).
     """
 
     def is_harmless(change: ChangedFact) -> bool:

@@ -1,4 +1,6 @@
-"""Finds what only a person can judge in an account, such as an outdated text, a possible name or a former count."""
+"""Warnings about a public explanation that a person must judge, such as outdated text, a possible name
+or an old count.
+"""
 
 import hashlib
 import re
@@ -18,14 +20,17 @@ from incidents.statements.internal_remarks import remarks_in
 from incidents.statements.staff_names import longer_words
 from nerima_core.files.likely_names import find_names
 
-# As departments, offices and bodies are called; a 所管 that ends otherwise may be a person.
+# Typical endings of names of departments, offices and bodies. A department (所管) that ends otherwise may be a person.
 _BODY = re.compile(r"(?:部|課|室|係|担当|局|所|館|園|校|会|組合|本部|公社|財団|センター|プラザ|ホーム)\d*$")
 
 
 class TextWarning(NamedTuple):
-    """The office either changes the text or ticks `sentence`. A tick for what `is_name` holds for later versions.
+    """A warning about a public explanation's text.
 
-    `part` names the part whose text is older than its facts.
+    The office must change the text or check the box labelled `sentence`.
+
+    If `is_name` is set, the confirmation also applies to later versions. `part` names the part whose text is older than
+    its facts.
     """
 
     key: str
@@ -35,7 +40,7 @@ class TextWarning(NamedTuple):
 
 
 def texts_of(account: PublicExplanation) -> list[tuple[str, str]]:
-    """Return where each typed text stands, and the text."""
+    """Return a (label, text) pair for each part of the public explanation that contains text entered by a user."""
     texts = [(f"「{LABELS[name]}」", getattr(account, name)) for name in PARTS]
     return [*texts, ("「件数・人数」", "\n".join(account.figure_rows)), ("「所管」", "\n".join(account.departments))]
 
@@ -71,7 +76,10 @@ def doubts_about(account: PublicExplanation, source: IncidentRows, standing: Exp
 
 
 def omitted_items(account: PublicExplanation, standing: ExplanationStatus) -> list[str]:
-    """Return the added items that 対象の情報 does not name, unless it was rewritten and so may name them otherwise."""
+    """Return the newly added data items that the explanation's list of affected data (対象の情報) does not mention.
+
+    Return an empty list if that text was rewritten, because it may then describe them in other words.
+    """
     return [] if _is_reworded(account, standing) else _unnamed(account, standing)
 
 
@@ -80,7 +88,10 @@ def _is_reworded(account: PublicExplanation, standing: ExplanationStatus) -> boo
 
 
 def _unnamed(account: PublicExplanation, standing: ExplanationStatus) -> list[str]:
-    """An account without items is for no letter and names none."""
+    """Return the data items added since the last version that the public explanation does not mention.
+
+    An explanation with no data items is not used for a letter, so nothing is missing from it.
+    """
     if not (standing.version and account.data_items):
         return []
     said = unicodedata.normalize("NFKC", account.data_items)
@@ -102,12 +113,12 @@ def _lost_my_number(account: PublicExplanation, standing: ExplanationStatus) -> 
 def _outdated_texts(
     account: PublicExplanation, source: IncidentRows, standing: ExplanationStatus
 ) -> Iterator[TextWarning]:
-    is_answered = account.damage in SecondaryDamage.values  # The account's own page can answer this fact.
+    is_answered = account.damage in SecondaryDamage.values  # the explanation's own form can set this fact
     answers = {DAMAGE: str(SecondaryDamage(account.damage).label)} if is_answered else {}
     kept = outdated_parts(account, standing.rows, facts_in(source) | answers)
     copied = outdated_copies(account, standing.last, source.incident.pk, answers)
     for name, changes in (copied | kept).items():
-        # The key has the facts, so that a tick does not outlast a further change.
+        # The key includes a digest of the facts, so that a confirmation expires when they change again.
         digest = hashlib.sha256(str([change.after for change in changes]).encode()).hexdigest()[:12]
         subject = f"「{LABELS[name]}」の入力後" if name in kept else f"「{LABELS[name]}」に写した文の入力後"
         sentence = f"{subject}に{describe(changes)}が変わったが、この記載で正しい"
@@ -117,7 +128,10 @@ def _outdated_texts(
 def _former_counts(
     account: PublicExplanation, source: IncidentRows, standing: ExplanationStatus
 ) -> Iterator[TextWarning]:
-    """Yield each former count, except one that the last version kept on purpose while the figures are unchanged."""
+    """Yield a warning for each superseded count that appears in the explanation's text.
+
+    A count that the last version kept on purpose is skipped, as long as the figures have not changed since.
+    """
     earlier = [str(row) for row in source.incident.quantities.filter(counted=Counted.AFFECTED)]
     former = former_counts([*earlier, *(row.facts.get(FIGURES, "") for row in standing.rows)], source.counts)
     has_same_figures = standing.version and all(change.label != FIGURES for change in standing.changes)

@@ -1,4 +1,6 @@
-"""The facts that stand beside an account: all of them for the office, and the days and figures for outsiders."""
+"""Collects the facts stored with a public explanation: all of them for the office, and dates and counts
+for outsiders.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -33,12 +35,12 @@ DAMAGE = "二次被害"
 CAUSE = "原因"
 COURSE = "経緯"
 MEASURES = "再発防止策"
-_ANY_UNIT = "件"  # in place of a department's own word for a unit
+_ANY_UNIT = "件"  # replaces a nonstandard unit that a department entered
 
 
 @dataclass(frozen=True)
 class IncidentRows:
-    """An incident with its rows that are in use. `counts` are the affected figures."""
+    """An incident with its active departments, timeline events and measures. `counts` are its affected figures."""
 
     incident: Incident
     shares: list[IncidentDepartment] = field(default_factory=list)
@@ -48,7 +50,7 @@ class IncidentRows:
 
 
 def sources_of(incidents: Sequence[Incident]) -> dict[int, IncidentRows]:
-    """Return them by key, in four queries for any number."""
+    """Return a dict from incident ID to its `IncidentRows`, in four queries for any number of incidents."""
     sources = {incident.pk: IncidentRows(incident) for incident in incidents}
     keys = tuple(sources)
     for share in rows_of(IncidentDepartment, keys):
@@ -73,7 +75,10 @@ def facts_of(incident: Incident) -> dict[str, str]:
 
 
 def facts_in(source: IncidentRows) -> dict[str, str]:
-    """Return, by label, each fact whose change makes an account 要見直し. The labels are stored, so they stay."""
+    """Return a dict from label to text for each fact whose change makes the public explanation need review (要見直し).
+
+    The labels are stored in the database, so they must not change.
+    """
     incident = source.incident
     return {
         KIND: incident.kind.name,
@@ -82,7 +87,7 @@ def facts_in(source: IncidentRows) -> dict[str, str]:
         "発覚日": incident.noticed_on.told(),
         "知った日": _knew(incident),
         "所管": "、".join(share.name for share in source.shares),
-        # The label of the municipality's own work changes with its name.
+        # Use a fixed label, because the display label for the municipality's own work depends on its name.
         "発生元": "直営" if incident.actor == ActorKind.WARD else incident.get_actor_display(),
         "発生元の補足": incident.actor_note,
         "発生経路": incident.get_channel_display(),
@@ -111,7 +116,10 @@ def cause_words(incident: Incident) -> str:
 
 
 def shown_in(source: IncidentRows, count_labels: Mapping[str, str]) -> dict[str, Any]:
-    """Return the facts of `versions.PublicExplanation`. None of them has a word that a department typed."""
+    """Return the dates, counts and other facts that a `PublicExplanation` shows to outsiders.
+
+    A department's own terms for counts and units are replaced using `count_labels`, or dropped.
+    """
     incident = source.incident
     day = incident.occurred_on
     counts = _relabelled(source.counts, count_labels)
@@ -124,7 +132,7 @@ def shown_in(source: IncidentRows, count_labels: Mapping[str, str]) -> dict[str,
         "knew": _knew(incident),
         "month": page_month(day),
         "table_month": table_month(day),
-        # An incident from a published table keeps that table's words.
+        # An incident imported from a published table keeps that table's wording.
         "month_qualifier": day.qualifier if incident.has_private_note and day.basis != Precision.DAY else "",
         "departments": [share.name for share in source.shares],
         "actor_kind": str(incident.actor),
@@ -137,13 +145,17 @@ def shown_in(source: IncidentRows, count_labels: Mapping[str, str]) -> dict[str,
 
 
 def typed_labels(counts: Sequence[Quantity]) -> list[str]:
-    """Return the department's words for what is counted, and its unusual units."""
+    """Return the distinct labels and nonstandard units that a department entered for the counts."""
     words = [word for row in counts for word in (row.of_what, "" if row.unit in UNITS else row.unit)]
     return list(dict.fromkeys(filter(None, words)))
 
 
 def _knew(incident: Incident) -> str:
-    """A contractor may have found it days before the municipality knew."""
+    """Return the text of the date the municipality learned of the incident, or "" if the discovery date already says
+    it.
+
+    A contractor may have discovered the incident days before the municipality knew.
+    """
     if not incident.noticed_on:
         return incident.first_known_on.told()
     day = incident.knew_first_on.told()
@@ -151,7 +163,11 @@ def _knew(incident: Incident) -> str:
 
 
 def _relabelled(counts: Sequence[Quantity], labels: Mapping[str, str]) -> list[Quantity]:
-    """Return unsaved rows in the office's words. Groups of persons mean nothing without their names, so are summed."""
+    """Return unsaved copies of the counts with the office's labels in place of the department's.
+
+    If a group of persons has no office label, all the persons are merged into one total, because unnamed groups mean
+    nothing.
+    """
     _wholes, breakdown = split_breakdown(counts)
     rows = [
         Quantity(
@@ -172,7 +188,9 @@ def _relabelled(counts: Sequence[Quantity], labels: Mapping[str, str]) -> list[Q
 
 
 def _figure_data(counts: Sequence[Quantity]) -> list[dict[str, Any]]:
-    """The persons are one figure, in the place of their first row."""
+    """Return each count as a dict of value, unit and certainty, with all persons merged into one total at their first
+    row.
+    """
     total = total_persons(counts)
     figures = []
     for row in counts:

@@ -1,4 +1,4 @@
-"""The boxes of an account, each with the texts that one press copies into it."""
+"""The form for a public explanation, with suggested texts that one click copies into each field."""
 
 from collections.abc import Sequence
 from copy import copy
@@ -25,8 +25,8 @@ from nerima_core.printing.prose.paste_cleanup import clean
 from nerima_core.printing.prose.placeholders import alphanumerics
 from nerima_core.web.forms import StepForm, textarea_field
 
-COPY = "copy"  # the buttons that copy an offer where there is no script
-_OPENED_WITH = "opened_with"  # the key of the version whose texts the page opened with, or 0
+COPY = "copy"  # name of the buttons that copy a suggestion without JavaScript
+_OPENED_WITH = "opened_with"  # the ID of the version that the page was opened with, or 0
 _IN_VIEW = ("summary", "state", "damage", "damage_note", "cause", "measures")
 _INTERNAL = "所管課の記載（内部用）"
 _PROPOSED = "文案"
@@ -48,7 +48,7 @@ _QUESTIONS: dict[str, tuple[str, str]] = {
 
 
 class SuggestedText(NamedTuple):
-    """`key` is the value of its button."""
+    """A text that the user can copy into a field of the public explanation. `key` is the value of its copy button."""
 
     key: str
     label: str
@@ -56,7 +56,11 @@ class SuggestedText(NamedTuple):
 
 
 class ExplanationField(NamedTuple):
-    """`tick` keeps an outdated text. `set_aside` is what this user typed while another saved other words."""
+    """One field of the public explanation form, with its suggested texts.
+
+    `tick` is the checkbox that confirms an outdated text as still correct. `set_aside` is what this user entered while
+    another user saved a different text.
+    """
 
     field: BoundField
     offers: Sequence[SuggestedText]
@@ -65,7 +69,10 @@ class ExplanationField(NamedTuple):
 
 
 class AccountFields(StepForm):
-    """A form that calls `add_account` has the parts that it names, and the ticks that their words call for."""
+    """A base form for editing parts of a public explanation, with checkboxes to confirm the warnings about their text.
+
+    Subclasses call `add_account` to add the fields.
+    """
 
     def add_account(self, incident: Incident, day: date, names: Sequence[str], purposes: Sequence[str] = ()) -> None:
         self.source = source_of(incident)
@@ -75,7 +82,7 @@ class AccountFields(StepForm):
         self._stored, labels = opening_texts(self.source, self.standing.last)
         self._words = {f"label_{number}": word for number, word in enumerate(typed_labels(self.source.counts))}
         self.needed = frozenset(required_parts(purposes, incident.secondary_damage))
-        others = set(self.fields)  # the closing has its own `measures`
+        others = set(self.fields)  # the closing form has its own `measures` field
         self._add_parts(names)
         self._parts = self.fields.keys() - others
         for name, word in self._words.items():
@@ -90,7 +97,10 @@ class AccountFields(StepForm):
             self._take_copy()
 
     def _take_saved_texts(self) -> None:
-        """Replace each text that somebody else has saved since the page was opened, so that removed words stay out."""
+        """Replace each submitted text that another user has changed since the page was opened with the saved one.
+
+        This keeps words that they removed from coming back. This user's own edit is set aside to be shown.
+        """
         opened_with = str(self[_OPENED_WITH].data or "")
         if opened_with in ("", str(self.initial[_OPENED_WITH])):
             return
@@ -109,7 +119,7 @@ class AccountFields(StepForm):
         self.data = merged
 
     def renew(self) -> None:
-        """Let a form that was refused as outdated be sent again."""
+        """Update the form's `seen` and `lock` data to their current values, so that a stale form can be resubmitted."""
         renewed: Any = copy(self.data)
         for name in self.fields.keys() & {"seen", "lock"}:
             renewed[self.add_prefix(name)] = self.initial[name]
@@ -134,7 +144,7 @@ class AccountFields(StepForm):
                 self.fields[name] = textarea_field(LABELS[name], 2, required=False, validators=[long_text])
             self.fields[name].widget.attrs |= (
                 {"placeholder": " "} if name == "damage_note" else {}
-            )  # hidden while empty
+            )  # lets CSS hide the field while it is empty
             self.fields[name].help_text = _NOTES.get(name, "")
             is_proposed = name in self.needed or (name == "title" and not self.standing.last)
             self.initial[name] = self._stored[name] or (
@@ -150,7 +160,10 @@ class AccountFields(StepForm):
                     self.data = typed
 
     def ask_about_doubts(self) -> None:
-        """Call this last."""
+        """Add checkboxes to confirm each warning about the explanation's text.
+
+        Call this after adding all other fields.
+        """
         doubts = doubts_about(self.account, self.source, self.standing)
         for part in dict.fromkeys(doubt.part for doubt in doubts):
             choices = [(doubt.key, doubt.sentence) for doubt in doubts if doubt.part == part]
@@ -163,12 +176,17 @@ class AccountFields(StepForm):
                 self.needed |= {name}
 
     def unchecked(self) -> Self:
-        """Return it for a copy or a preview, where what is not typed yet is no error."""
+        """Clear the form's errors and return it, for a copy or preview request in which missing input is
+        not an error.
+        """
         self.errors.clear()
         return self
 
     def _typed(self, name: str) -> str:
-        """The preview and the ticks need the texts before the form is valid."""
+        """Return a field's current text without validating the form, or "" if there is no such field.
+
+        The preview and the warnings need the texts before the form is valid.
+        """
         return str(clean(self[name].value() or "")).strip() if name in self.fields else ""
 
     def wording(self, **more: Any) -> Wording:
@@ -201,7 +219,7 @@ class AccountFields(StepForm):
 
     @property
     def other_ticks(self) -> list[BoundField]:
-        """Return the ticks that belong to no field of this page."""
+        """The confirmation checkboxes that are not attached to any text field on this page."""
         return [self[name] for part, name in self._ticks.items() if part not in self._parts]
 
     @property
@@ -232,7 +250,7 @@ class AccountFields(StepForm):
 
 
 class AccountForm(AccountFields):
-    """All the parts, and a question for each audience that has had a version."""
+    """The form for all parts of a public explanation, with a follow-up question for each audience already informed."""
 
     seen = forms.CharField(widget=forms.HiddenInput)
 

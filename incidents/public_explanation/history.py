@@ -1,4 +1,6 @@
-"""Tells a version in an incident's history by what differs from the one before, though each is a row of its own."""
+"""Shows a public explanation version in an incident's history as a diff from the previous one, though each is its own
+row.
+"""
 
 from dataclasses import replace
 
@@ -12,7 +14,7 @@ def against_former_version(entry: HistoryEntry) -> HistoryEntry:
     version = entry.row
     if not isinstance(version, AccountVersion):
         return entry
-    if entry.before and not entry.after.is_on_page:  # the version that takes its place tells the change
+    if entry.before and not entry.after.is_on_page:  # the entry of the replacing version shows the change
         return replace(entry, changes=[])
     earlier = AccountVersion.history.filter(incident=version.incident_id, id__lt=version.pk).order_by("id")
     former = (earlier.filter(is_on_page=True) if entry.before else earlier).last()

@@ -1,15 +1,15 @@
-"""The month of an incident as the public page and the yearly table word it. Neither gives the day."""
+"""Formats an incident's month of occurrence for the public page and the yearly table. Neither shows the day."""
 
 from dataclasses import replace
 
 from incidents import occurrence
 from nerima_core.common.wareki import PartialDate, Precision, era_of
 
-_UNDERSTOOD = "令和"  # the era that the table leaves out
+_UNDERSTOOD = "令和"  # the era name that the table omits
 
 
 def page_month(day: PartialDate) -> str:
-    """Return 「令和6年5月」, or the year where no month is known."""
+    """Format a date as a month for the public page, such as 「令和6年5月」, or as a year if no month is known."""
     if occurrence.is_unknown(day):
         return occurrence.display(day)
     if ends := occurrence.ends_of(day):
@@ -20,9 +20,9 @@ def page_month(day: PartialDate) -> str:
 
 
 def table_month(day: PartialDate) -> str:
-    """Return 「3年5月」 (令和 is understood) or 「平成31年4月」; the year or what else is known where no month is.
+    """Format a date as a month for the yearly table, omitting the Reiwa era: 「3年5月」, but 「平成31年4月」.
 
-    A range over several months has both: 「3年5月～3年6月」.
+    If no month is known, return the year or whatever is known. A range of months shows both ends: 「3年5月～3年6月」.
     """
     if occurrence.is_unknown(day):
         return occurrence.UNKNOWN
@@ -30,7 +30,7 @@ def table_month(day: PartialDate) -> str:
         return ""
     if ends := occurrence.ends_of(day):
         first, last = (table_month(replace(end, text="")) for end in ends)
-        # An end without its era would be read as of the era of the start.
+        # Without its era, the end would be read as being in the same era as the start.
         era = _UNDERSTOOD if era_of(day.start).name != _UNDERSTOOD and last[0] in "元123456789" else ""
         return first if first == last else f"{first}～{era}{last}"
     is_one_month = day.end and (day.start.year, day.start.month) == (day.end.year, day.end.month)

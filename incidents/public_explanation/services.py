@@ -1,4 +1,6 @@
-"""Confirms an account as a new version, with the answers about those who have had an earlier one."""
+"""Services that confirm a new version of a public explanation, and record whether earlier audiences are
+informed again.
+"""
 
 import re
 from collections.abc import Collection, Mapping, Sequence
@@ -27,7 +29,7 @@ _PROGRESS = "経過が加わったのみのため"
 
 
 class Answer(NamedTuple):
-    """Whether an audience is told again, and else why not."""
+    """The office's decision whether to inform an audience of a changed explanation, with the reason if not."""
 
     tells: bool
     reason: str = ""
@@ -35,13 +37,13 @@ class Answer(NamedTuple):
 
 @dataclass(frozen=True)
 class Wording:
-    """What the office has entered. A part that `parts` does not name stays as it was.
+    """The office's input for a new version of a public explanation. A part missing from `parts` stays unchanged.
 
-    damage    a SecondaryDamage or INVESTIGATED, where the incident has none
-    purposes  the kinds of paper whose parts are required
-    checked   the keys of the doubts that the office has ticked
-    answers   by the key of an audience
-    seen      `stamp_of` as the page showed it, where there was a page
+    damage    a SecondaryDamage or INVESTIGATED, used if the incident has no value
+    purposes  the kinds of document whose parts are required
+    checked   the keys of the warnings that the office has confirmed
+    answers   the follow-up decisions, by audience key
+    seen      the `stamp_of` value that the page showed, if the input came from a page
     """
 
     parts: Mapping[str, str]
@@ -54,7 +56,7 @@ class Wording:
 
 
 def version_from(wording: Wording, source: IncidentRows, standing: ExplanationStatus) -> AccountVersion:
-    """Return the unsaved version that confirming would store."""
+    """Build the unsaved version of the public explanation that confirming `wording` would store."""
     last = standing.last or AccountVersion()
     labels = {**last.count_labels, **wording.count_labels}
     labels = {word: labels[word] for word in typed_labels(source.counts) if labels.get(word)}
@@ -68,7 +70,10 @@ def version_from(wording: Wording, source: IncidentRows, standing: ExplanationSt
 
 
 def is_investigated(incident: Incident, last: AccountVersion | None) -> bool:
-    """Return whether 二次被害 stays 調査中 without being asked. News of whether anything leaked asks it anew."""
+    """Return whether secondary damage (二次被害) stays "under investigation" (調査中) without asking the user again.
+
+    The user is asked again when it is newly found whether anything leaked.
+    """
     if last and last.shown.get("damage") == INVESTIGATED:
         return bool(last.shown.get("is_harmless")) == incident.is_all_clear
     return incident.is_investigated("secondary_damage") and not incident.is_all_clear
@@ -76,9 +81,10 @@ def is_investigated(incident: Incident, last: AccountVersion | None) -> bool:
 
 @transaction.atomic
 def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Actor) -> AccountVersion:
-    """Store a version, unless neither a word nor a fact differs from the last one and no text was ticked.
+    """Save and return a new version of the incident's public explanation.
 
-    Raises StalePage, and ValidationError by the names of the form's fields.
+    If no text or fact has changed and no outdated text was confirmed, return the last version instead. Raises
+    StalePage, and ValidationError keyed by form field name.
     """
     incident = lock_and_authorize(incident, actor, ACTION)
     source = source_of(incident)
@@ -116,7 +122,10 @@ def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Ac
 def confirm_accounts(
     wordings: Mapping[Incident, Wording], *, on: date, actor: Actor
 ) -> dict[Incident, ValidationError]:
-    """Confirm all or none, and return the refusals. Raises StalePage."""
+    """Confirm the public explanations of all the incidents or none, and return the errors by incident.
+
+    Raises StalePage.
+    """
     refusals = {}
     for incident in sorted(wordings, key=lambda incident: incident.pk):
         try:
@@ -129,7 +138,7 @@ def confirm_accounts(
 
 
 def put_on_page(version: AccountVersion, *, actor: Actor, action: str) -> None:
-    """Make it the one that the public page shows, as part of a publication or a correction."""
+    """Make `version` the public explanation that the public page shows, as part of a publication or correction."""
     for shown in AccountVersion.objects.filter(incident=version.incident_id, is_on_page=True).exclude(pk=version.pk):
         shown.store_as(actor, action=action, is_on_page=False)
     if not version.is_on_page:
@@ -160,7 +169,9 @@ def _faults_of_doubts(unticked: Sequence[TextWarning]) -> dict[str, str]:
 
 
 def tick_name(part: str) -> str:
-    """Return the name of the form's field that has the tick of an outdated part, or without a part the other ticks."""
+    """Return the name of the checkbox field that confirms the outdated `part`, or all other warnings if `part` is
+    empty.
+    """
     return f"checked_{part}" if part else "checked"
 
 
@@ -179,7 +190,10 @@ def _faults_of_answers(questions: Sequence[Question], answers: Mapping[str, Answ
 def _store_answers(
     incident: Incident, questions: Sequence[Question], answers: Mapping[str, Answer], actor: Actor
 ) -> None:
-    """An audience without a waiver is a task. Whoever has the incident open sees that it changed."""
+    """Save a waiver on the incident for each audience that the office chose not to inform again, and clear the others'.
+
+    An audience without a waiver gets a task. The incident's lock is bumped, so that anyone editing it sees the change.
+    """
     waivers = dict(incident.waived_updates or {})
     reasons = []
     for update in (question.update for question in questions):

@@ -1,4 +1,6 @@
-"""How an incident's account stands: its versions, and the facts that have changed since the last one (要見直し)."""
+"""The status of an incident's public explanation: its versions, and the changed facts that call for a review
+(要見直し).
+"""
 
 import hashlib
 import json
@@ -19,7 +21,10 @@ from nerima_core.history.fact_snapshots import ChangedFact
 
 
 class AccountNotReady(DomainError):
-    """Nothing new goes to outsiders. `url` is the page that mends it."""
+    """Raised when the public explanation is not ready for anything new to be sent out.
+
+    `url` is the page that fixes it.
+    """
 
     def __init__(self, incident: Incident, why: str, kind: str = "") -> None:
         self.url = account_url(incident, kind)
@@ -28,7 +33,10 @@ class AccountNotReady(DomainError):
 
 @dataclass(frozen=True)
 class ExplanationStatus:
-    """`rows` are the versions and any draft, the oldest first."""
+    """The versions of an incident's public explanation, and the facts that have changed since the last one.
+
+    `rows` are the versions and any draft, oldest first.
+    """
 
     rows: Sequence[AccountVersion] = ()
     changes: Sequence[ChangedFact] = ()
@@ -39,7 +47,9 @@ class ExplanationStatus:
 
     @property
     def version(self) -> AccountVersion | None:
-        """The one from which things go out. There is none while a draft waits for the office."""
+        """The latest confirmed version of the explanation, or None if there is none or an unconfirmed
+        draft follows it.
+        """
         return self.last if self.last and self.last.number else None
 
     @property
@@ -56,12 +66,15 @@ class ExplanationStatus:
 
     @property
     def may_be_untrue(self) -> bool:
-        """A further measure, which the 確報 or the closing often brings, makes nothing untrue that has gone out."""
+        """Whether the facts have changed in a way that may make the public explanation untrue.
+
+        Added preventive measures do not count. They often come with the final report (確報) or the closing.
+        """
         return any(change.label != MEASURES or not only_adds(change) for change in self.changes)
 
     @property
     def shown_changes(self) -> list[ChangedFact]:
-        """The changes without the lines that they have kept."""
+        """The changed facts for display, each reduced to the lines that were removed or added."""
         shown = []
         for change in self.changes:
             before = change.before.splitlines()
@@ -72,16 +85,18 @@ class ExplanationStatus:
         return shown
 
     def held(self, key: int | None) -> PublicExplanation:
-        """Return the version with that key, or the empty account."""
+        """Return the public explanation of the version whose ID is `key`, or an empty explanation if there is none."""
         return next((PublicExplanation.of(row) for row in self.rows if row.pk == key), PublicExplanation())
 
     def obstacle(self, kind: str = "") -> str:
-        """Return why a paper of this kind, or a publication, cannot go out; "" if it can."""
+        """Return why the explanation is not ready for a document of this kind, or for publication; "" if
+        it is ready.
+        """
         if self.account is None:
             return "対外説明が、確定していません。"
         if self.changes:
             return f"対外説明は、要見直しです（変わった事実：{'、'.join(change.label for change in self.changes)}）。"
-        # Only a version that was confirmed before there were ticks can have such a part.
+        # Only a version that was confirmed before the reread checkboxes existed can have an outdated part.
         if outdated := outdated_parts(self.rows[-1], self.rows, self.rows[-1].facts):
             return f"対外説明の{'、'.join(LABELS[name] for name in outdated)}は、事実が変わる前の文です。"
         if lacking := self.account.lacking(kind):
@@ -93,7 +108,10 @@ class ExplanationStatus:
 
 
 def standings_of(incidents: Sequence[Incident]) -> dict[int, ExplanationStatus]:
-    """Return them by key, in five queries for any number. It takes one where none has an account."""
+    """Return a dict from incident ID to the status of its public explanation.
+
+    It takes five queries for any number of incidents, or one if none has an explanation.
+    """
     rows: dict[int, list[AccountVersion]] = defaultdict(list)
     for row in AccountVersion.objects.filter(incident__in=[incident.pk for incident in incidents]):
         rows[row.incident_id].append(row)
@@ -110,18 +128,21 @@ def standings_of(incidents: Sequence[Incident]) -> dict[int, ExplanationStatus]:
 
 @request_cached
 def explanation_status(incident: Incident) -> ExplanationStatus:
-    """The desk annotates its incident with `has_account`, which spares the query."""
+    """Return the status of the incident's public explanation, cached for the request.
+
+    The query is skipped if the incident is annotated with a false `has_account`, as on the case page.
+    """
     return standings_of([incident])[incident.pk] if getattr(incident, "has_account", True) else ExplanationStatus()
 
 
 def unready(incidents: Sequence[Incident]) -> list[Incident]:
-    """Return those that cannot be published as they stand."""
+    """Return the incidents whose public explanation is not ready for publication."""
     standings = standings_of(incidents)
     return [incident for incident in incidents if not standings[incident.pk].is_ready()]
 
 
 def require_account(incident: Incident, kind: str = "") -> AccountVersion:
-    """Return the version from which something new may go out. Raises AccountNotReady."""
+    """Return the confirmed public explanation that a new document or publication may use. Raises AccountNotReady."""
     standing = explanation_status(incident)
     if standing.version is None or not standing.is_ready(kind):
         raise AccountNotReady(incident, standing.obstacle(kind), kind)
@@ -133,6 +154,6 @@ def account_url(incident: Incident, kind: str = "") -> str:
 
 
 def stamp_of(source: IncidentRows, standing: ExplanationStatus) -> str:
-    """Return what tells whether a page showed the present facts and the last version."""
+    """Return a hash of the incident's current facts and last explanation version, to detect a stale page."""
     shown = [facts_in(source), standing.last.pk if standing.last else None]
     return hashlib.sha256(json.dumps(shown).encode()).hexdigest()[:20]

@@ -1,4 +1,4 @@
-"""The account as a step of the desk."""
+"""The step for an incident's public explanation (対外説明) on its case page."""
 
 from incidents.duties.standing import Duties
 from incidents.models import Incident, StatementKind
@@ -11,7 +11,10 @@ _TITLE = "対外説明"
 
 
 def papers_ahead(incident: Incident, duties: Duties) -> list[str]:
-    """Return the kinds of paper that are owed to outsiders, so that one visit to the page serves them all."""
+    """Return the kinds of outward document that are due for the incident: the notice to the persons, the press release.
+
+    The explanation form then requires the parts for all of them at once.
+    """
     is_owed = {
         StatementKind.NOTICE: bool(duties.notice.articles and duties.notice.is_open),
         StatementKind.PRESS_RELEASE: publishing.is_due_at_once(incident, publishing.policy_on(duties.day), duties),
@@ -25,9 +28,10 @@ def account_button(incident: Incident, standing: ExplanationStatus, kind: str = 
 
 
 def account_step(incident: Incident, standing: ExplanationStatus, *, must_review: bool) -> Step:
-    """Until something is to go out it is optional: the step of that paper then leads here.
+    """Return the step to write or review the incident's public explanation.
 
-    `must_review`: somebody has heard of the incident without an account, and its facts have changed since.
+    Writing it is optional, because the step of a document that needs it links here. `must_review` makes it required:
+    someone was informed without an explanation, and the facts have changed since.
     """
     button = account_button(incident, standing)
     version = standing.version

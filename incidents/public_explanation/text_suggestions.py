@@ -1,4 +1,7 @@
-"""The texts that stand beside the boxes of an account. None is printed unless the office copies it into its box."""
+"""Builds the suggested texts shown beside a public explanation's fields.
+
+None is printed unless it is put in its field.
+"""
 
 from collections.abc import Iterable, Iterator
 from datetime import date, datetime
@@ -35,7 +38,7 @@ from nerima_core.common.wareki import PartialDate
 from nerima_core.organization.models.departments import Department, successors_on
 from nerima_core.organization.municipality import organ_name
 
-# Each ends in a stem that takes both 「ました。」 and 「たおそれがあります。」.
+# Each text ends in a verb stem that takes both 「ました。」 (did) and 「たおそれがあります。」 (may have).
 _BY_CHANNEL: dict[str, str] = {
     Channel.POST: "書類を、誤って{whom}に郵送し",
     Channel.MAIL: "データを、誤って{whom}に電子メールで送信し",
@@ -71,7 +74,9 @@ _BY_MEANS: dict[str, str] = {
 
 
 def offers_for(source: IncidentRows, day: date) -> dict[str, str]:
-    """Return a text for each part; "" where the facts give none."""
+    """Return a dict from each part of the public explanation to a suggested text, which is "" if the
+    facts give none.
+    """
     incident = source.incident
     return {
         "title": _title(incident),
@@ -89,15 +94,15 @@ def offers_for(source: IncidentRows, day: date) -> dict[str, str]:
 
 
 def opening_texts(source: IncidentRows, last: AccountVersion | None) -> tuple[dict[str, str], dict[str, str]]:
-    """Return the parts and the labels of counts with which a form opens.
+    """Return the initial texts and count labels for the public explanation form, from `last` if it is given.
 
-    An incident from a table comes with that table's words, for the office to read before it confirms them.
+    An incident imported from a table starts with that table's text, for the office to read before confirming it.
     """
     incident = source.incident
     if last is not None:
         parts = {name: getattr(last, name) for name in PARTS}
         if incident.is_all_clear and last.number and not last.shown.get("is_harmless"):
-            parts["advice"] = ""  # it warned of a leak that there was not
+            parts["advice"] = ""  # the advice warned of a leak that did not happen
         return parts, dict(last.count_labels)
     parts = dict.fromkeys(PARTS, "")
     if incident.has_private_note:
@@ -107,7 +112,10 @@ def opening_texts(source: IncidentRows, last: AccountVersion | None) -> tuple[di
 
 
 def built_summary(incident: Incident) -> str:
-    """Return what the choices of the report say has happened. Papers and tables print the day and the count."""
+    """Build a one-sentence summary of the incident from its choice fields, or return "" if they say too little.
+
+    It omits the date and the count, which documents and tables print separately.
+    """
     what = _what_happened(incident)
     if not what:
         return ""
@@ -132,7 +140,7 @@ def _what_happened(incident: Incident) -> str:
 
 
 def _unit(incident: Incident) -> str:
-    """Return the reporting department; "" for a school, whose name would tell whose pupils they are."""
+    """Return the reporting department's name, or "" for a school, whose name would reveal whose pupils are affected."""
     return contact_unit([incident.department.name]) if incident.department else ""
 
 
@@ -161,7 +169,10 @@ def _state(incident: Incident) -> str:
 
 
 def _course(source: IncidentRows, day: date) -> str:
-    """The lines of the 経緯 keep their order. On the same day, a contact stands before the lines entered after it."""
+    """Return the suggested course of events: the incident's timeline (経緯) merged with its contacts.
+
+    Timeline events keep their order. Within a day, a contact comes before the events that were entered after it.
+    """
     incident = source.incident
     contacts = incident.tellings.as_of(day).exclude(audience=Audience.PRESS).exclude(reach=Reach.UNDELIVERED)
     moments = accumulate(_entered_at(TimelineEvent, source.events), max)
@@ -197,7 +208,10 @@ def _contact_line(telling: Telling) -> str:
 
 
 def built_advice(incident: Incident, *, asks_deletion: bool, warns_of_fraud: bool = True) -> str:
-    """Data that was only lost or damaged cannot be misused, so nobody is warned of that."""
+    """Build the advice to affected persons on guarding against misuse of their data.
+
+    Return "" if the data did not leak to anyone, because data that was only lost or damaged cannot be misused.
+    """
     if incident.leakage == Harm.NO or incident.recipient == Recipient.NOBODY:
         return ""
     if incident.harm_words and not incident.leakage:
@@ -222,12 +236,12 @@ def built_advice(incident: Incident, *, asks_deletion: bool, warns_of_fraud: boo
 
 
 def _contact(incident: Incident, day: date) -> str:
-    """Return the contact last used for the reporting department, else a unit's name and a line for the number."""
+    """Return the contact details last used for the reporting department, or a default with a blank telephone number."""
     ours = municipality.current()
     sender = other_organ(Statement(incident=incident))
     used = AccountVersion.objects.filter(incident__department=incident.department).exclude(contact="")
     if sender:
-        # Earlier releases suggested the privacy office under any organ's name, and accounts have stored that.
+        # Earlier releases suggested the privacy office under any organ's name, and stored explanations still have that.
         used = used.exclude(contact__startswith=f"{sender}　{ours.office}")
     if incident.department and (last := used.values_list("contact", flat=True).last()):
         return str(contact_on(last, day))
@@ -239,7 +253,10 @@ def _contact(incident: Incident, day: date) -> str:
 
 
 def _contact_department(incident: Incident, sender: str, day: date) -> Department | None:
-    """Return the reporting department or a 所管 that is no school, preferably one of the organ named `sender`."""
+    """Return an involved department that is not a school to name as the contact, or None.
+
+    Prefer one that belongs to the organ named `sender`.
+    """
     fallback = None
     for department in _involved_departments(incident):
         for unit in successors_on(department, day) or [department]:
@@ -252,7 +269,7 @@ def _contact_department(incident: Incident, sender: str, day: date) -> Departmen
 
 
 def _involved_departments(incident: Incident) -> Iterator[Department]:
-    """Yield the reporting department, then the 所管, which are queried only if the caller reads on."""
+    """Yield the reporting department, then the incident's other departments (所管), which are queried lazily."""
     if incident.department:
         yield incident.department
     shares = incident.departments.filter(is_removed=False).select_related("department__parent__parent__parent")

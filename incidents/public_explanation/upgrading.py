@@ -1,6 +1,7 @@
-"""At the upgrade, gives each stored incident an account from what earlier releases showed to outsiders.
+"""An upgrade that gives each stored incident a public explanation, built from what earlier releases showed to
+outsiders.
 
-No public page and no issued table changes, and a task is neither raised nor lost.
+No public page or issued table changes, and no task is created or lost.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -54,7 +55,7 @@ _REACHED: dict[str, str] = {
     Recipient.OTHER_DEPARTMENT: "個人情報が、担当ではない部署に渡りました。",
     Recipient.UNSPECIFIED: "個人情報が、不特定の方の目に触れるおそれのある状態になりました。",
 }
-# Of the facts that the Commission's comparison names, those that a letter and a release told too.
+# Of the facts that reports to the Commission compare, those that letters and press releases also stated.
 _TOLD = {
     "occurred": "発生日",
     "known": "発覚日",
@@ -68,7 +69,10 @@ _TOLD = {
 
 @transaction.atomic
 def convert() -> None:
-    """A second run finds nothing."""
+    """Create a public explanation for each incident from an earlier release that has none.
+
+    Running it again does nothing.
+    """
     tables = list(YearlyTable.objects.filter(printed__isnull=False))
     stored = Incident.objects.filter(predates_accounts=True, accounts=None).select_related("kind", "partner")
     for incidents in batched(list(stored.order_by("pk")), _AT_ONCE):
@@ -79,7 +83,11 @@ def convert() -> None:
 
 
 def _rows_of(source: IncidentRows, log: Log, tables: Sequence[YearlyTable]) -> list[AccountVersion]:
-    """Words that stand on the public page or in an issued table are a version. Any others are a draft."""
+    """Return the unsaved public explanation rows for one incident from an earlier release.
+
+    Text that appears on the public page or in an issued table becomes a confirmed version. Any other text becomes a
+    draft.
+    """
     incident = source.incident
     today = timezone.localdate()
     present = _present_version(source, today)
@@ -128,7 +136,10 @@ def _present_version(source: IncidentRows, day: date) -> AccountVersion:
 
 
 def _chosen_advice(incident: Incident) -> str:
-    """Return what its next letter would have said. Where nobody was asked, that warned of fraud."""
+    """Return the advice that the incident's next letter would have had under an earlier release.
+
+    It warns of fraud unless a user chose otherwise.
+    """
     if incident.status != IncidentStatus.OPEN and not incident.owes_updates:
         return ""
     warns_of_fraud = incident.warns_of_fraud is not False
@@ -136,7 +147,7 @@ def _chosen_advice(incident: Incident) -> str:
 
 
 def _stand_in(incident: Incident) -> str:
-    """Return the sentence that was published where the office had written none."""
+    """Return the default summary that an earlier release published if the office had written none."""
     who = localize("区") if incident.actor == ActorKind.WARD else incident.get_actor_display()
     medium = f"を含む{MEDIA[incident.channel]}" if incident.channel in MEDIA else ""
     what = f"{who}の事務において、個人情報{medium}に係る事故（{incident.kind.name}）が発生しました。"
@@ -144,7 +155,10 @@ def _stand_in(incident: Incident) -> str:
 
 
 def _page_version(source: IncidentRows, day: date) -> AccountVersion:
-    """A page kept its own copy from the first edit after its publication until its correction."""
+    """Return an unsaved explanation version that matches what the incident's public page showed before the upgrade.
+
+    The page kept its own copy of the facts from the first edit after publication until its correction.
+    """
     version = _present_version(source, day)
     if kept := source.incident.published_facts:
         actor, _, note = kept["actor"].partition("（")
@@ -163,7 +177,9 @@ def _page_version(source: IncidentRows, day: date) -> AccountVersion:
 
 
 def _as_draft(version: AccountVersion, incident: Incident) -> AccountVersion:
-    """Only what the office wrote stays, or the words of the table that the incident came from."""
+    """Turn the unsaved `version` into a draft, keeping only text that the office wrote or that came from an imported
+    table.
+    """
     version.number = None
     version.confirmed_on = None
     if incident.has_private_note:
@@ -175,7 +191,10 @@ def _as_draft(version: AccountVersion, incident: Incident) -> AccountVersion:
 
 
 def _was_page_task(incident: Incident, changes: Sequence[Any]) -> bool:
-    """Without a difference, a kept copy meant that the office had called the summary untrue."""
+    """Return whether an earlier release would have shown a task to correct the incident's public page.
+
+    A stored copy of the page with no differences meant that the office had marked the summary as untrue.
+    """
     kept: Mapping[str, Any] = incident.published_facts or {}
     owed = {(change.label, alphanumerics(change.after)) for change in changes if change.before}
     owed -= {(change.label, alphanumerics(change.before)) for change in changes}
@@ -187,12 +206,18 @@ def _was_page_task(incident: Incident, changes: Sequence[Any]) -> bool:
 
 
 def _former_summary(told: str, incident: Incident) -> str:
-    """Return what stands for an outdated summary among the facts. It must differ from the present 内容."""
+    """Return the value to store as the outdated description (内容): `told`, or "" if it equals the current one.
+
+    The value must differ from the current description, so that the explanation needs review.
+    """
     return "" if told.split() == incident.summary.split() else told
 
 
 def _untold(incident: Incident, log: Log, summary: str, day: date) -> Iterator[tuple[str, str]]:
-    """Yield the facts as a letter or a release told them, where that was a task. The account is then 要見直し."""
+    """Yield (label, old value) for each fact that changed after a letter or press release and had a follow-up task.
+
+    Storing the old values makes the explanation need review (要見直し).
+    """
     if not log.messages or not (incident.status == IncidentStatus.OPEN or incident.owes_updates):
         return
     notice = duties_of(incident, day).notice

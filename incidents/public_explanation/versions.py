@@ -1,4 +1,4 @@
-"""One version of an account as plain values. Whatever is written for outsiders gets this, and not the incident."""
+"""One version of a public explanation as plain values. Code that writes for outsiders gets this, never the incident."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ PARTS = (
     "contact",
 )  # fmt: skip
 LABELS = {name: str(getattr(AccountVersion, name).field.verbose_name) for name in PARTS}
-INVESTIGATED = "open"  # 二次被害 that the office has called 調査中
+INVESTIGATED = "open"  # secondary damage (二次被害) that is under investigation (調査中)
 HARMED = (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED)
 _ALWAYS_REQUIRED = ("summary", "cause")
 _REQUIRED_FOR: dict[str, tuple[str, ...]] = {
@@ -39,9 +39,9 @@ def damage_sentence(damage: str, *, is_harmless: bool) -> str:
 
 @dataclass(frozen=True)
 class PublicExplanation:
-    """The parts as the office typed them, and the facts that outsiders read, as they were at the confirmation.
+    """One version of an incident's public explanation: the office's texts and the public facts as of its confirmation.
 
-    Only `state` tells of the harm and the recovery. Without arguments it is the empty account.
+    Only `state` describes the harm and the recovery. With no arguments, it is the empty explanation.
     """
 
     number: int = 0
@@ -54,7 +54,7 @@ class PublicExplanation:
     state: str = ""
     cause: str = ""
     measures: str = ""
-    course: str = ""  # a line is 「日付｜内容」, or has no day
+    course: str = ""  # each line is "date｜text", or text without a date
     damage_note: str = ""
     actor_note: str = ""
     advice: str = ""
@@ -64,19 +64,19 @@ class PublicExplanation:
     occurred: str = ""
     is_period: bool = False
     noticed: str = ""
-    knew: str = ""  # only where the 発覚日 does not tell when the municipality knew
+    knew: str = ""  # set only if the discovery date (発覚日) is not when the municipality knew
     month: str = ""
     table_month: str = ""
-    month_qualifier: str = ""  # ごろ
+    month_qualifier: str = ""  # such as ごろ ("around")
     departments: Sequence[str] = ()
     actor_kind: str = ""
     damage: str = ""
     figures: Sequence[str] = ()
     figure_rows: Sequence[str] = ()  # without their total, as early yearly tables print them
-    quantities: Sequence[Mapping[str, Any]] = ()  # as the annual report's data give them
+    quantities: Sequence[Mapping[str, Any]] = ()  # in the format of the annual report's data
     is_one_person: bool = False
     is_harmless: bool = False
-    state_month: str = ""  # in which the office first confirmed this `state`
+    state_month: str = ""  # the month in which the office first confirmed this `state`
 
     @classmethod
     def of(cls, version: AccountVersion) -> PublicExplanation:
@@ -89,7 +89,7 @@ class PublicExplanation:
 
     @property
     def actor(self) -> str:
-        """「委託事業者（区内病院）」."""
+        """The label of the responsible party, with any note in brackets, such as 「委託事業者（区内病院）」."""
         label = str(ActorKind(self.actor_kind).label) if self.actor_kind else ""
         return f"{label}（{self.actor_note}）" if self.actor_note else label
 
@@ -100,20 +100,25 @@ class PublicExplanation:
 
     @property
     def content(self) -> str:
-        """内容 of the public page and of the yearly table."""
+        """The description (内容) for the public page and the yearly table: the summary followed by the
+        current status.
+        """
         return "\n".join(filter(None, [self.summary, self.state]))
 
     @property
     def page_figures(self) -> str:
-        """The page heads them 影響範囲, which would be untrue where nothing came of the incident."""
+        """The counts for the public page, with a "no leak" note if the incident proved harmless.
+
+        The page labels them "scope of impact" (影響範囲), which would otherwise be untrue.
+        """
         return "、".join(self.figures) + (NO_LEAK if self.is_harmless and self.figures else "")
 
     def empty_parts(self, *kinds: str) -> list[str]:
-        """Return the names of the parts that papers of these kinds need and that are empty."""
+        """Return the names of the empty parts that documents of these kinds require."""
         return [name for name in required_parts(kinds, self.damage) if not getattr(self, name).strip()]
 
     def lacking(self, kind: str = "") -> list[str]:
-        """Return the labels of all that a paper of this kind still needs."""
+        """Return the labels of everything that the explanation still lacks for a document of this kind."""
         labels = [LABELS[name] for name in self.empty_parts(kind)]
         if kind == StatementKind.NOTICE and not self.damage:
             labels.append("二次被害")
@@ -128,5 +133,8 @@ def required_parts(kinds: Sequence[str], damage: str) -> list[str]:
 
 
 def public_actor(actor_words: str) -> str:
-    """Return 発生元 for a public page. Files keep the office's label 区直営, which residents do not know."""
+    """Return the responsible party's label (発生元) for the public, with the jargon 区直営 replaced by "the ward" (区).
+
+    Internal records keep the office's label, which residents do not know.
+    """
     return actor_words.replace(str(ActorKind.WARD.label), localize("区"), 1)

@@ -1,4 +1,4 @@
-"""The page of one incident's account, and the one that confirms those of a batch or a yearly table together."""
+"""The pages that confirm public explanations: one incident's, or all those of a batch or a yearly table together."""
 
 from functools import cached_property
 from typing import Any
@@ -32,21 +32,23 @@ from nerima_core.history.errors import StalePage
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 
-_PREVIEW = "preview"  # the buttons that are tabs
+_PREVIEW = "preview"  # name of the buttons that act as tabs
 _TABS = {
     StatementKind.NOTICE.value: "本人への通知",
     StatementKind.PRESS_RELEASE.value: "プレスリリース",
     PUBLIC: "公表のページ",
 }
 _PAGE_LABELS = {"発生日": "発生月", "件数・人数": "影響範囲"}
-_MOST_AT_ONCE = 30  # with all their boxes they stay below Django's limit of fields in a request
+_MOST_AT_ONCE = 30  # keeps the forms below Django's limit on fields in a request
 
 
 class AccountFormView(IncidentFormView):
-    """A page whose form has the fields of an account."""
+    """A base view for an incident's page whose form edits the public explanation."""
 
     def renewed_form(self) -> AccountFields:
-        """Keep the texts that the form has taken from a version which was saved in the meantime."""
+        """Return the submitted form, ready to resubmit after a conflict, with the texts that another user saved
+        meanwhile.
+        """
         form: AccountFields = self.get_form()
         form.renew()
         form.is_valid()
@@ -55,7 +57,11 @@ class AccountFormView(IncidentFormView):
 
 @method_decorator(with_request_cache, name="get")
 class ConfirmAccountView(AccountFormView):
-    """`?for=` names a kind of paper whose parts are required, besides the papers that are owed or made."""
+    """The view that edits, previews and confirms an incident's public explanation.
+
+    `?for=` names a kind of document whose parts are required, in addition to the documents that are due or already
+    made.
+    """
 
     form_class = AccountForm
     form_takes = {"incident": "object", "day": "today", "purposes": "purposes"}
@@ -89,7 +95,7 @@ class ConfirmAccountView(AccountFormView):
 
 
 def page_items(account: PublicExplanation) -> list[tuple[str, str]]:
-    """Return the items as the public page heads and words them."""
+    """Return the explanation's (label, text) pairs as the public page shows them."""
     items = reading(account, PUBLIC) | {"発生元": public_actor(account.actor)}
     return [(_PAGE_LABELS.get(label, label), words) for label, words in items.items()]
 
@@ -97,7 +103,7 @@ def page_items(account: PublicExplanation) -> list[tuple[str, str]]:
 @require_http_methods(["GET", "HEAD", "POST"])
 @with_request_cache
 def confirm_accounts(request: SignedInRequest) -> HttpResponse:
-    """The accounts that hold up the table of `?year=`, or the batch of `?period=`."""
+    """Show and confirm the public explanations that block the yearly table of `?year=` or the batch of `?period=`."""
     today = timezone.localdate()
     label, back, incidents = _chosen(request)
     waiting = unready(list(rules.permitted(incidents.select_related("kind"), request.user, "confirm_account")))
@@ -115,7 +121,9 @@ def confirm_accounts(request: SignedInRequest) -> HttpResponse:
 
 
 def _chosen(request: HttpRequest) -> tuple[str, str, Any]:
-    """Return what the page is for, where it leads back to, and the incidents."""
+    """Return the heading, the back URL and the incidents for the batch (`?period=`) or yearly table (`?year=`)
+    requested.
+    """
     today = timezone.localdate()
     if "period" in request.GET:
         period = publishing.period_named(request.GET["period"], today)
@@ -129,7 +137,9 @@ def _chosen(request: HttpRequest) -> tuple[str, str, Any]:
 
 
 def _confirm(request: SignedInRequest, forms: dict[Incident, AccountForm]) -> bool:
-    """Return whether all are confirmed. Otherwise none is, and the forms say why."""
+    """Confirm all the forms' explanations and return True, or confirm none, add errors to the forms and
+    return False.
+    """
     if any(form.errors for form in forms.values()):
         return False
     wordings = {row: form.arguments()["wording"] for row, form in forms.items()}

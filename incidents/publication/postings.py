@@ -1,4 +1,4 @@
-"""Which press releases stand on the public pages, and which of them may."""
+"""Finds the press releases that are posted on the public pages, and checks which may be."""
 
 from datetime import date
 
@@ -14,13 +14,13 @@ from nerima_core.files.likely_names import find_names
 
 
 def posted_releases() -> StatementQuerySet:
-    """Return the releases that the office has posted and that are still sent, uncorrected and not cancelled."""
+    """Return the posted press releases that are still in force: sent, and neither corrected nor cancelled."""
     lapsed = Dispatch.objects.filter(~Q(status=Status.SENT), kind=Statement.PAPER_KIND)
     return Statement.objects.filter(posting__is_removed=False).exclude(pk__in=lapsed.values("row"))
 
 
 def obstacle(release: Statement, day: date) -> str:
-    """Return why the paper cannot be posted, or an empty text."""
+    """Return why the press release cannot be posted on the public page, or "" if it can."""
     if release.kind != StatementKind.PRESS_RELEASE:
         return "公表ページに掲載できる書類は、プレスリリースのみです。"
     if release.stage in (Status.REPLACED, Status.CANCELLED):
@@ -38,7 +38,7 @@ def obstacle(release: Statement, day: date) -> str:
 
 
 def is_postable(release: Statement, day: date) -> bool:
-    """Return whether a draft could stand on the public page once it is announced."""
+    """Return whether a draft press release could be posted on the public page once it is announced."""
     if release.kind != StatementKind.PRESS_RELEASE or policy_on(day) is None:
         return False
     incidents = incidents_of(release)

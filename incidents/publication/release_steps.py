@@ -26,13 +26,20 @@ class PublicationSteps(StepParts):
         return self.policy is not None and publishing.is_undecided(self.incident)
 
     def _release(self) -> Iterator[Step]:
-        """List a release that has gone out. Until then it is part of the step 公表."""
+        """Yield a completed step for the press release if one was sent.
+
+        Until then it is part of the publication step (公表).
+        """
         kind = StatementKind.PRESS_RELEASE
         if days := [row.sent_on for row in self._papers(PaperStatus.ISSUED, [kind], "") if row.sent_on]:
             yield self._sent(PAPERS[kind], max(days), [kind])
 
     def _announcement(self, step: Step) -> Step:
-        """Return 公表 as its press release, whose sending also records the day of publication."""
+        """Return the publication step (公表) for an incident that is to be published at once, leading to its press
+        release.
+
+        Sending the release also records the publication date.
+        """
         if any(row.sent_on for row in self._papers(PaperStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")):
             button = self._after_account(self._button("公表日を登録", "publish_incident"))
             return replace(step, note="発表済みですが、公表ページには掲載していません。", button=button)
@@ -65,7 +72,7 @@ class PublicationSteps(StepParts):
             return hold_step(incident, incident.held_until, self.duties, may_decide="decide_publication" in self.may)
         if incident.publication == Publication.WITHHELD:
             return Step(title, unneeded=True, note="公表しないことに決定しています。")
-        # Closing does not wait for it. Only what is due at once comes before the 確報.
+        # Publication does not block closing. It precedes the final report (確報) only if it is due at once.
         duties = self.duties
         is_due = self._is_due_to_publish
         step = Step(
@@ -86,7 +93,7 @@ class PublicationSteps(StepParts):
         told = publishing.suggestion(incident, self.policy, self.duties)
         note = f"公表基準では「{told.way.label}」です。" if told and told.way else ""
         if decide and is_due:
-            # The 確報 tells how the case is published, so this one click comes before it.
+            # The final report (確報) states how the incident is published, so this one-click decision comes before it.
             fields = {"publication": Publication.AT_ONCE, "lock": incident.lock}
             at_once = Button("「直ちに公表」に決定", decide.url, post=True, fields=fields)
             links = [StepLink("公表を保留", hold_url(incident)), StepLink(decide.label, decide.url)]
@@ -94,7 +101,9 @@ class PublicationSteps(StepParts):
         return replace(step, note=note if decide else f"{note}{self._waiting}", button=decide)
 
     def _published(self, title: str) -> Step:
-        """Where the public reads it, or what keeps it from them."""
+        """Return the completed publication step, with a link to the public page or a note on why it is
+        not shown yet.
+        """
         incident = self.incident
         note = f"{incident.published_on.told()}公表"
         if self.policy is None:

@@ -1,4 +1,4 @@
-"""The waits of an incident's publication: for the end of a hold, and for the next batch."""
+"""Steps and pending events for a delayed publication: one that is on hold, or that waits for the next batch."""
 
 from datetime import date, timedelta
 
@@ -15,7 +15,10 @@ def hold_url(incident: Incident) -> str:
 
 
 def hold_step(incident: Incident, until: date, duties: Duties, *, may_decide: bool) -> Step:
-    """Return the step of a publication that is held back. It holds up neither the reports nor the closing."""
+    """Return the step for an incident's publication that is on hold until `until`. It does not block the reports.
+
+    While the hold lasts, it does not block closing either.
+    """
     url = reverse("decide_publication", args=[incident.pk])
     owes_more = bool(duties.open_points)
     if until <= duties.day:
@@ -32,7 +35,7 @@ def hold_step(incident: Incident, until: date, duties: Duties, *, may_decide: bo
 
 
 def batch_wait(incident: Incident, policy: PublicationPolicy | None, today: date) -> PendingEvent | None:
-    """Return the wait for the end of the running period, if the incident occurred in it."""
+    """Return the pending event for the end of the current batch period if the incident occurred in it, else None."""
     if policy is None:
         return None
     ended_on = periods(today, policy.batch_months)[0].last

@@ -1,4 +1,4 @@
-"""Finds the free texts that are older than a fact that they speak of. Each must be edited or ticked before it is sent.
+"""Finds free texts that are older than a fact they describe. Each must be edited or confirmed before it is sent.
 
-Start at `topics.py`, which declares the facts of each text. Nothing here reads a meaning out of the words.
+Start at `topics.py`, which declares the facts that each text describes. Nothing here interprets the text's meaning.
 """

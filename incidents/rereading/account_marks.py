@@ -1,4 +1,4 @@
-"""Finds the parts of an account that are older than their facts. A part's age follows from the stored versions."""
+"""Finds the parts of a public explanation whose text is older than their facts, judging by the stored versions."""
 
 from collections.abc import Iterator, Sequence
 
@@ -10,15 +10,18 @@ from nerima_core.history.fact_snapshots import ChangedFact
 from nerima_core.printing.prose.paste_cleanup import BAR
 from nerima_core.printing.prose.placeholders import alphanumerics
 
-Marks = dict[str, list[ChangedFact]]  # by the name of a part, the facts that changed after its words
+Marks = dict[str, list[ChangedFact]]  # by part name, the facts that changed after its text was written
 
-_SHORTEST_QUOTATION = 8  # Fewer letters, such as 「紙」, also occur in a text that was not copied.
+_SHORTEST_QUOTATION = 8  # a shorter text, such as 「紙」, can also occur without being copied
 
 
 def outdated_parts(
     account: PublicExplanation | AccountVersion, versions: Sequence[AccountVersion], now: Facts
 ) -> Marks:
-    """Return the marks of the parts that still have the words of the last version. This takes no query."""
+    """Return a dict from part name to the facts that changed after its text was written or last confirmed.
+
+    Only parts that still have the last version's text are included. This makes no query.
+    """
     marks = {}
     for name in PARTS:
         since = _facts_since_reading(name, alphanumerics(getattr(account, name)), versions)
@@ -28,7 +31,10 @@ def outdated_parts(
 
 
 def _facts_since_reading(name: str, words: str, versions: Sequence[AccountVersion]) -> list[Facts]:
-    """Return the facts of each version since the words were written or last ticked; none if they are new or empty."""
+    """Return the facts of each version since the part's text `words` was written or last confirmed.
+
+    Return an empty list if the text is new or empty.
+    """
     since: list[Facts] = []
     for version in reversed(versions):
         if not words or alphanumerics(getattr(version, name)) != words:
@@ -40,7 +46,10 @@ def _facts_since_reading(name: str, words: str, versions: Sequence[AccountVersio
 
 
 def outdated_copies(account: PublicExplanation, last: AccountVersion | None, incident_id: int, answers: Facts) -> Marks:
-    """Return the marks of the parts into which an outdated text is being copied. `answers` are not stored yet."""
+    """Return a dict from part name to changed facts, for parts into which an outdated incident text was newly copied.
+
+    `answers` are facts that the user has entered but that are not saved yet.
+    """
     confirmed = {name: getattr(last, name) if last and last.number else "" for name in PARTS}
     written = [
         name for name in PARTS if alphanumerics(getattr(account, name)) not in ("", alphanumerics(confirmed[name]))

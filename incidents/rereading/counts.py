@@ -1,4 +1,4 @@
-"""Finds the numbers in a text that an incident's count has had before."""
+"""Finds the numbers in a text that match a superseded count of an incident."""
 
 import re
 import unicodedata
@@ -17,7 +17,9 @@ def figures_in(text: str) -> set[int]:
 
 
 def former_counts(earlier_figures: Iterable[str], counts: Sequence[Quantity]) -> set[int]:
-    """Return the numbers in earlier wordings of 件数・人数 that are none of the current `counts`, nor their total."""
+    """Return the numbers in earlier texts of the counts (件数・人数) that match neither a current count nor their
+    total.
+    """
     total = total_persons(counts)
     current = {total and total.value, *(row.value for row in counts)}
     return {number for words in earlier_figures for number in figures_in(words) if number not in current}

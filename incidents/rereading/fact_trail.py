@@ -20,7 +20,7 @@ from nerima_core.printing.prose.placeholders import alphanumerics
 
 
 class HistoryRow(Protocol):
-    """The columns that say when and by which step a history row was written."""
+    """The protocol for a history row: when it was written, and by which request and action."""
 
     history_date: datetime
     request_id: str
@@ -28,7 +28,7 @@ class HistoryRow(Protocol):
 
 
 class Save(NamedTuple):
-    """One write to an incident or its counts, with the facts after it."""
+    """One write to an incident or its counts, with the incident's facts after it."""
 
     began_at: datetime
     request_id: str
@@ -36,7 +36,10 @@ class Save(NamedTuple):
 
 
 class IncidentText(NamedTuple):
-    """A text of the incident itself, the key of the section that prints it, and the save at which it last changed."""
+    """One of an incident's free texts, with the key of the section that prints it and the facts that it describes.
+
+    `position` is the index of the save at which the text last changed.
+    """
 
     section: str
     topics: Topics
@@ -46,9 +49,10 @@ class IncidentText(NamedTuple):
 
 @dataclass
 class FactTrail:
-    """An incident's saves, oldest first. A *position* is an index into them.
+    """The history of an incident's facts, as a list of saves, oldest first. A *position* is an index into that list.
 
-    所管, 経緯 and 再発防止策 are blank in each save, and so are counts that have never changed.
+    The departments (所管), timeline (経緯) and measures (再発防止策) are blank in each save, and so are counts that
+    have never changed.
     """
 
     incident_id: int
@@ -69,11 +73,13 @@ class FactTrail:
         return former_counts((save.facts[FIGURES] for save in self.saves), self.counts)
 
     def since(self, position: int) -> list[Facts]:
-        """Return the facts after that save and after each later one."""
+        """Return the incident's facts after the save at `position` and after each later save."""
         return [save.facts for save in self.saves[position:]]
 
     def position_of(self, row: HistoryRow) -> int:
-        """Return the last save that the author of a history row knew: an earlier one, or one of the same request."""
+        """Return the index of the last save that the history row's author knew of: an earlier one, or one in the same
+        request.
+        """
         known = [
             position
             for position, save in enumerate(self.saves)
@@ -82,12 +88,16 @@ class FactTrail:
         return max(known, default=0)
 
     def has_changed(self, spoken_of: Topics) -> bool:
-        """Return whether a text about these facts is outdated if it is old enough."""
+        """Return whether any of these topics' facts has changed, so that an old enough text about them would be
+        outdated.
+        """
         return any(spoken_of.changes(self.since(position), self.now) for position in range(len(self.saves)))
 
     @cached_property
     def texts(self) -> list[IncidentText]:
-        """Return the incident's free texts, with those lines of its 経緯 and its measures that can be outdated."""
+        """The incident's non-empty free texts, including its timeline (経緯) events and measures if those can be
+        outdated.
+        """
         texts = []
         for column, declared in topics.INCIDENT_TEXTS.items():
             position = self._last_change(self.rows, attrgetter(column))
@@ -103,7 +113,9 @@ class FactTrail:
         return [text for text in texts if alphanumerics(text.text)]
 
     def _histories(self, model: type[TimelineEvent | Measure]) -> Iterator[list[Any]]:
-        """Yield the history of each row that is not removed."""
+        """Yield the list of history rows for each of the incident's timeline events or measures that is not
+        soft-deleted.
+        """
         trail = model.history.filter(incident=self.incident_id).order_by("id", "history_id")
         for _pk, group in groupby(trail, key=attrgetter("id")):
             rows = list(group)
@@ -118,7 +130,7 @@ class FactTrail:
 
 @request_cached
 def fact_trail(incident_id: int) -> FactTrail:
-    """Return the trail. This takes one query, and a second if the counts have changed."""
+    """Load the history of an incident's facts from the audit trail, in one query, or two if the counts have changed."""
     of_counts = Quantity.history.filter(incident=incident_id, counted=Counted.AFFECTED).order_by("history_id")
     recounts = of_counts.exclude(history_type="+", action=OuterRef("action"), request_id=OuterRef("request_id"))
     of_incident = Incident.history.filter(id=incident_id).select_related("kind").order_by("history_id")
@@ -141,7 +153,10 @@ def fact_trail(incident_id: int) -> FactTrail:
 
 
 def _by_save(rows: Sequence[Any]) -> Iterator[list[Any]]:
-    """Group history rows by their request. Without one, only the rows that create the incident belong together."""
+    """Group history rows by the request that wrote them.
+
+    Rows without a request ID each form their own group, except those that created the incident.
+    """
     creation = list(takewhile(lambda row: _is_same_write(row, rows[0]), rows))
     yield creation
     for _request, group in groupby(rows[len(creation) :], key=lambda row: row.request_id or row):

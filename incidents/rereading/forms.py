@@ -1,4 +1,4 @@
-"""The checkboxes by which the office keeps a text as it is."""
+"""The checkboxes by which the office confirms that a possibly outdated text is still correct."""
 
 from collections.abc import Sequence
 
@@ -11,19 +11,22 @@ REREAD = "reread"
 
 
 class TicksField(forms.MultipleChoiceField):
-    """Checkboxes whose values say what was shown beside them. The service decides whether a value still applies."""
+    """Optional checkboxes that confirm warnings.
+
+    Each value identifies the warning shown, and the service validates it.
+    """
 
     def __init__(self, label: str, choices: Sequence[tuple[str, str]], help_text: str = "") -> None:
         widget = forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
         super().__init__(label=label, choices=choices, widget=widget, required=False, help_text=help_text)
 
     def valid_value(self, value: object) -> bool:
-        """Accept any value, because a text may have been ticked and then rewritten."""
+        """Accept any value, because the user may have confirmed a text and then rewritten it."""
         return True
 
 
 def ask_to_reread(form: StepForm, marks: Sequence[Mark]) -> None:
-    """Put one checkbox for all the marks of a draft at the top of its form."""
+    """Add one checkbox at the top of a draft's form to confirm all its outdated texts, if there are any `marks`."""
     if not marks:
         return
     labels = "".join(dict.fromkeys(f"「{mark.label}」" for mark in marks))

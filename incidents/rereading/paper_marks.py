@@ -1,8 +1,8 @@
-"""Finds the sections of a draft that print a text which is older than its facts, or a former count.
+"""Finds the sections of a draft whose text is older than its facts or contains a superseded count.
 
-A section prints lines that are built from the facts, texts of the incident, and lines that the office typed. The last
-two kinds are as old as their last change, or as the last edit or tick of a section that had them, in whichever draft.
-So a line that a later report or a correction takes over keeps its age.
+A section prints lines built from the facts, the incident's own texts, and lines that the office entered. The last two
+kinds date from their last change, or from the last edit or confirmation of a section that contained them, in any draft.
+So a line that a later report or correction takes over keeps its age.
 """
 
 import hashlib
@@ -28,13 +28,13 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.fact_snapshots import ChangedFact
 from nerima_core.printing.prose.placeholders import alphanumerics
 
-TICK = "reread_statement"  # A tick is a history row of the section with this action.
+TICK = "reread_statement"  # a confirmation is a history row of the section with this action
 _EDIT = "edit_statement"
 
 
 @dataclass(frozen=True)
 class Mark:
-    """A section whose `lines` were written before `changes`, or name the former `counts`."""
+    """A warning that a draft section's `lines` were written before `changes`, or contain the superseded `counts`."""
 
     key: str
     label: str
@@ -53,14 +53,18 @@ class Mark:
 
 
 class _Reading(NamedTuple):
-    """An edit or a tick of a section: its history row and its text."""
+    """One edit or confirmation of a document section: its history row and its text at that time."""
 
     row: Any
     text: str
 
 
 class _Line(NamedTuple):
-    """A free line. `position` is that of its source's last change; None for a line that was typed into a section."""
+    """One line of free text in a section, with the facts that it describes.
+
+    `position` is the index of the save at which its source last changed, or None if it was entered in the section
+    itself.
+    """
 
     text: str
     topics: Topics
@@ -68,7 +72,10 @@ class _Line(NamedTuple):
 
 
 def marks_of(paper: Statement, *, with_ticked: bool = False) -> list[Mark]:
-    """Return the marks of a draft, saved or not; `with_ticked` also those that were ticked on this draft."""
+    """Return a warning for each section of a draft, saved or not, whose text is outdated.
+
+    `with_ticked` also includes those that the office has already confirmed on this draft.
+    """
     if paper.status != PaperStatus.DRAFT or not (paper.law or _has_own_words(paper)):
         return []
     marks: list[Mark] = []
@@ -77,7 +84,7 @@ def marks_of(paper: Statement, *, with_ticked: bool = False) -> list[Mark]:
             continue
         for section in sections_to_edit(paper):
             lines = [line for line in _free_lines(section, trail, paper) if _may_be_outdated(line, trail)]
-            if not lines:  # This is the usual case, which needs no further query.
+            if not lines:  # the usual case, which needs no further query
                 continue
             readings = _readings(paper.incident_id, "" if paper.law else paper.kind).get(section.key, [])
             if with_ticked:
@@ -87,20 +94,26 @@ def marks_of(paper: Statement, *, with_ticked: bool = False) -> list[Mark]:
 
 
 def _has_own_words(paper: Statement) -> bool:
-    """Return whether the office has typed into an outward draft. In one of 1.0.0, without an account, none can tell."""
+    """Return whether the office has entered its own text about the facts in a saved outward draft.
+
+    It is False for a draft from release 1.0.0, which has no public explanation to compare with.
+    """
     if not (paper.pk and paper.account_version_id):
         return False
     return any(_typed_lines(row) for row in sections_to_edit(paper) if typed_line_topics(row.key) != Topics())
 
 
 def stamp_of(marks: Sequence[Mark]) -> str:
-    """Return the value of the tick for these marks. A tick from a page that showed other marks has another."""
+    """Return a hash of these outdated-text warnings, used as the value of the checkbox that confirms them.
+
+    A confirmation from a page that showed different warnings does not match.
+    """
     shown = [(mark.key, mark.lines, mark.counts, [change.after for change in mark.changes]) for mark in marks]
     return hashlib.sha256(json.dumps(shown).encode()).hexdigest()[:20]
 
 
 def _typed_lines(section: StatementSection) -> list[str]:
-    # A later report has the contractor that was typed into the last one among its drafted lines.
+    # A later report's generated text includes the contractor entered in the previous one, so treat it as entered.
     drafted = [] if section.key == "contractor" else section.drafted.splitlines()
     not_typed = {"", "なし", *map(alphanumerics, drafted)}
     return [line for line in section.text.splitlines() if alphanumerics(line) not in not_typed]
@@ -134,7 +147,7 @@ def _may_be_outdated(line: _Line, trail: FactTrail) -> bool:
 def _mark(
     section: StatementSection, lines: Sequence[_Line], trail: FactTrail, readings: Sequence[_Reading]
 ) -> list[Mark]:
-    """Return the section's mark in a list, which is empty if it has none."""
+    """Return a list with the section's outdated-text warning, or an empty list if its lines are up to date."""
     marked = []
     changes: dict[str, ChangedFact] = {}
     counts: set[int] = set()
@@ -142,7 +155,7 @@ def _mark(
         seen = [read.row for read in readings if alphanumerics(line.text) in alphanumerics(read.text)]
         positions = [*map(trail.position_of, seen), *([] if line.position is None else [line.position])]
         found = line.topics.changes(trail.since(max(positions)), trail.now) if positions else []
-        # An edit elsewhere in the text does not show that a former count was kept on purpose. Only a tick does.
+        # An edit elsewhere in the text does not show that an old count was kept on purpose. Only a confirmation does.
         ticked = [trail.saves[trail.position_of(row)].facts[FIGURES] for row in seen if row.action == TICK]
         former = set() if trail.now[FIGURES] in ticked else figures_in(line.text) & trail.former_counts
         if found or former:
@@ -154,7 +167,10 @@ def _mark(
 
 @request_cached
 def _readings(incident_id: int, kind: str) -> dict[str, list[_Reading]]:
-    """Return a dict from a section's key to its edits and ticks, in the documents of `kind` or else in the reports."""
+    """Return a dict from section key to its edits and confirmations, in the incident's documents of `kind`.
+
+    An empty `kind` means the reports to the Commission.
+    """
     rows = StatementSection.history.filter(statement__incident=incident_id, statement__key__erased_at=None)
     rows = rows.filter(statement__kind=kind) if kind else rows.exclude(statement__law="")
     readings = defaultdict(list)

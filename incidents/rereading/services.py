@@ -1,4 +1,4 @@
-"""Records the tick by which the office keeps the outdated texts of a draft, and refuses a draft that lacks it."""
+"""Records the office's confirmation that a draft's outdated texts are still correct, and rejects a draft without it."""
 
 from collections.abc import Collection
 
@@ -13,11 +13,11 @@ from nerima_core.organization import rules
 
 
 class OutdatedTexts(DomainError):
-    """A draft has marked sections that were neither edited nor ticked."""
+    """Raised when a draft has sections with outdated text that were neither edited nor confirmed."""
 
 
 def require_reread(paper: Statement) -> None:
-    """Raise OutdatedTexts if the draft has a mark."""
+    """Raise OutdatedTexts if the draft has a section with outdated text that is not confirmed."""
     if marks := marks_of(paper):
         labels = "、".join(dict.fromkeys(f"「{mark.label}」" for mark in marks))
         raise OutdatedTexts(
@@ -27,14 +27,17 @@ def require_reread(paper: Statement) -> None:
 
 
 def ticked_sections(paper: Statement, ticks: Collection[str]) -> list[str]:
-    """Return the keys of the marked sections if `ticks` has the stamp of exactly these marks, else none."""
+    """Return the keys of the draft's outdated sections if `ticks` confirms exactly the current warnings, else `[]`."""
     marks = marks_of(paper) if ticks else []
     return [mark.key for mark in marks] if stamp_of(marks) in ticks else []
 
 
 @transaction.atomic
 def reread_statement(paper: Statement, *, keys: Collection[str], actor: Actor) -> None:
-    """Record that these sections still apply. No word changes, so an approval stays. Raises NoLongerDraft."""
+    """Record that the draft's sections with these keys were reread and are still correct. Raises NoLongerDraft.
+
+    No text changes, so an approval stays valid.
+    """
     row = Statement.objects.select_for_update(of=("self",)).select_related("incident").get(pk=paper.pk)
     rules.require(actor, TICK, row.incident)
     issuance.require_draft(row)

@@ -1,4 +1,4 @@
-"""Declares which facts each free text speaks of.
+"""Declares which of an incident's facts each free text describes.
 
 Facts are named by the labels of `public_explanation.facts.facts_in`.
 """
@@ -27,16 +27,19 @@ _LONGEST_QUOTE = 30
 
 @dataclass(frozen=True)
 class Topics:
-    """The facts that a text speaks of.
+    """The labels of the facts that a text describes, so that a change to one of them makes the text outdated.
 
-    Those of `once_known` are usually learned later than the text is written, so their first answer does not outdate it.
+    The facts in `once_known` are usually learned after the text is written, so their first value does not outdate it.
     """
 
     facts: Sequence[str] = ()
     once_known: Sequence[str] = ()
 
     def changes(self, since: Sequence[Facts], now: Facts) -> list[ChangedFact]:
-        """Return the facts that outdate a text. `since` has the facts from when it was written or ticked, in order."""
+        """Return the changes to these topics' facts that make a text outdated.
+
+        `since` lists the facts at each save from when the text was written or last confirmed, in order.
+        """
         then = {label: since[0][label] for label in self.facts if label in since[0]}
         for label in self.once_known:
             if answer := next((facts[label] for facts in since if facts.get(label)), ""):
@@ -46,13 +49,16 @@ class Topics:
 
 
 def _outdates(change: ChangedFact) -> bool:
-    if change.label == MEASURES:  # The closing often adds one, which makes no earlier text untrue.
+    if change.label == MEASURES:  # closing often adds a measure, which makes no earlier text untrue
         return not set(change.before.splitlines()) <= set(change.after.splitlines())
     return change.before.split() != change.after.split()
 
 
 def describe(changes: Sequence[ChangedFact]) -> str:
-    """Return a list such as 「件数・人数（150名分→180名分）、内容」. Only short values are quoted."""
+    """Describe the changed facts in one line, such as 「件数・人数（150名分→180名分）、内容」.
+
+    Only short values are quoted.
+    """
     words = []
     for change in changes:
         values = f"{change.before or '未入力'}→{change.after or '未入力'}"
@@ -70,7 +76,7 @@ _OUTCOME = (*_HARM, RECOVERY, FIGURES)
 _WHAT_HAPPENED = Topics((*_MANNER, *_DAYS, *_DATA, *_OUTCOME), once_known=(DAMAGE,))
 _ANYTHING = Topics((*_WHAT_HAPPENED.facts, "内容", "回収・削除の経過", CAUSE, DAMAGE, "二次被害の内容"))
 
-# The parts of an account. Each also speaks of the department's text that is suggested beside it.
+# The facts of each part of a public explanation, including the department's text that is suggested beside it.
 ACCOUNT_PARTS: Mapping[str, Topics] = {
     "title": Topics((*_MANNER, "所管", *HARMS.values())),
     "summary": Topics((*_WHAT_HAPPENED.facts, "内容", "所管", "発生元の補足"), _WHAT_HAPPENED.once_known),
@@ -85,7 +91,7 @@ ACCOUNT_PARTS: Mapping[str, Topics] = {
     "contact": Topics(("所管",)),
 }
 
-# The incident's own texts, by column: the key of the report's section that prints each, and its facts.
+# Maps each of the incident's text fields to the key of the report section that prints it, and to its facts.
 INCIDENT_TEXTS: Mapping[str, tuple[str, Topics]] = {
     "summary": ("overview", _WHAT_HAPPENED),
     "recovery_note": ("overview", Topics(_OUTCOME)),
@@ -101,7 +107,7 @@ INCIDENT_TEXTS: Mapping[str, tuple[str, Topics]] = {
 EVENT_TEXT = ("events", Topics(_DAYS))
 MEASURE_TEXT = ("measures", Topics(once_known=(CAUSE, KIND)))
 
-# The lines that the office types into a section of a document, by the section's key.
+# By section key, the facts described by lines that the office enters into a document's section.
 _TYPED_LINES: Mapping[str, Topics] = {
     **dict.fromkeys(("to", "when", "where", "sender", "replaces", "reporter", "contact", "report_type"), Topics()),
     **dict.fromkeys(("occurred", "discovered", "days", "events", "course"), Topics(_DAYS)),
@@ -117,5 +123,8 @@ _TYPED_LINES: Mapping[str, Topics] = {
 
 
 def typed_line_topics(key: str) -> Topics:
-    """Return the facts of a line typed into a section. In one that is not declared, it may speak of any fact."""
+    """Return the facts that a line entered in the section `key` describes.
+
+    In an undeclared section, it may be any fact.
+    """
     return _TYPED_LINES.get(key, _ANYTHING)

@@ -1,1 +1,4 @@
-"""The one page for an incident that owes no report and leaves nothing unknown. Start at `conditions.py`."""
+"""A one-page procedure for a simple incident, which needs no report and has no unknown facts.
+
+Start at `conditions.py`.
+"""

@@ -1,4 +1,7 @@
-"""Whether an incident is plain: no head applies, it has no 特定個人情報, and nothing is unknown."""
+"""Decides whether an incident is simple enough to accept and close on one page.
+
+It is if no reporting criterion (号) applies, it involves no My Number data (特定個人情報), and nothing is unknown.
+"""
 
 from incidents.cases.contractors import lacks_subcontractor
 from incidents.cases.source_cases import earlier_day
@@ -11,7 +14,10 @@ from nerima_core.common.regime import Body
 
 
 def looks_plain(incident: Incident, duties: Duties) -> bool:
-    """Judge without a query, for a task or a link. The page itself checks `is_plain`."""
+    """Return whether the incident seems simple: no reporting criterion applies, no My Number data, no unknown facts.
+
+    This makes no query, and serves tasks and links. The page itself checks `is_plain`.
+    """
     if incident.status not in (IncidentStatus.REPORTED, IncidentStatus.OPEN) or incident.publication:
         return False
     if incident.has_my_number is not False or duties.lacks_the_day or duties.strays:
@@ -20,7 +26,7 @@ def looks_plain(incident: Incident, duties: Duties) -> bool:
         return False
     if incident.secondary_damage in (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED):
         return False
-    if OUTSIDE_68[Body.ASSEMBLY] in duties.scope.outside_68:  # its own ordinance may ask for a report
+    if OUTSIDE_68[Body.ASSEMBLY] in duties.scope.outside_68:  # the assembly's own ordinance may require a report
         return False
     return bool(duties.questions) and all(map(_is_ruled_out, duties.questions))
 
@@ -32,7 +38,10 @@ def _is_ruled_out(question: Question) -> bool:
 
 
 def is_plain(incident: Incident, duties: Duties) -> bool:
-    """Check also that no other step of the ordinary way is waiting."""
+    """Return whether the incident can be accepted and closed on one page.
+
+    It must pass `looks_plain`, have a known count, and have no documents or other pending steps.
+    """
     if not looks_plain(incident, duties):
         return False
     if not incident.quantities.filter(is_removed=False, value__isnull=False).exists():

@@ -1,4 +1,4 @@
-"""The little that the page of a plain incident still asks."""
+"""The form for accepting and closing a simple incident on one page."""
 
 from typing import Any
 
@@ -16,7 +16,10 @@ _CLOSING = ("lock", "publication", "measures", "due_on", "done_on", "reason")
 
 
 class SettleIncidentForm(CloseIncidentForm, AccountFields):
-    """The two parts that every account needs, and the measures where the department has named none."""
+    """The form that closes a simple incident on one page.
+
+    It asks for the public explanation's summary and cause, and for preventive measures if the department entered none.
+    """
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, incident=incident, **kwargs)
@@ -24,7 +27,7 @@ class SettleIncidentForm(CloseIncidentForm, AccountFields):
             self.fields[name].widget.attrs["rows"] = 2
         for name in self.fields.keys() & {"due_on", "done_on"}:
             self.fields[name].help_text = ""
-        if "measures" in self.fields:  # its days stand beside it
+        if "measures" in self.fields:  # short labels suffice, because the dates are shown beside the measures
             self.fields["due_on"].label = "期限"
             self.fields["done_on"].label = "完了日"
         self.fields["lock"] = forms.IntegerField(widget=forms.HiddenInput)

@@ -1,4 +1,4 @@
-"""Accepts, judges and closes a plain incident in one transaction."""
+"""Accepts, judges and closes a simple incident in one transaction."""
 
 from dataclasses import replace
 from datetime import date
@@ -21,7 +21,9 @@ _NOT_AGAIN = Answer(tells=False, reason="連絡済みで、法令上の通知義
 
 
 class NotPlain(DomainError):
-    """A head may apply, or something is still unknown."""
+    """Raised when an incident cannot be closed on one page: a reporting criterion may apply, or
+    something is unknown.
+    """
 
     default_message = (
         "この事故には、判定や確認が必要な事項があるため、まとめて終了できません。「対応の手順」に沿って進めてください。"
@@ -29,7 +31,9 @@ class NotPlain(DomainError):
 
 
 def way_by_policy(on: date) -> str:
-    """Return how an incident under no head is published; "" without a policy."""
+    """Return how an incident that meets no reporting criterion is published: in a batch, or "" if there
+    is no policy.
+    """
     return Publication.BATCH if policy_on(on) else ""
 
 
@@ -47,11 +51,12 @@ def settle_incident(
     reason: str = "",
     done_on: date | None = None,
 ) -> Incident:
-    """Take each step of the ordinary way, with every head answered 非該当.
+    """Judge, accept and close a simple incident in one step, answering every reporting criterion "no" (非該当).
 
-    `publication` is the way that the user was shown. Whoever was called is not told again.
-    The last four arguments are those of `close_incident`.
-    Raises NotPlain, DomainError, StaleEdit, and ValidationError for the account.
+    This also decides its publication and confirms its public explanation. `publication` is the method that the user was
+    shown. Persons who were already contacted are not notified again. The last four arguments are passed to
+    `close_incident`.
+    Raises NotPlain, DomainError, StaleEdit, and ValidationError for the public explanation.
     """
     incident = lock_and_authorize(incident, actor, "settle_incident")
     if not is_plain(incident, duties_of(incident, on)):
@@ -68,7 +73,7 @@ def settle_incident(
     incident = close_incident(
         incident, measures=measures, due_on=due_on, done_on=done_on, reason=reason, on=on, actor=actor
     )
-    # Last, so that the measures of the closing are among the facts that stand beside it.
+    # Confirm the explanation last, so that its stored facts include the measures added by closing.
     confirm_account(incident, wording=replace(wording, answers={Audience.PERSONS: _NOT_AGAIN}), on=on, actor=actor)
     incident.refresh_from_db()
     return incident

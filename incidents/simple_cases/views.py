@@ -1,4 +1,4 @@
-"""The page on which the office reads a plain incident, and accepts and closes it with one press."""
+"""The page on which the office reviews a simple incident, and accepts and closes it in one submission."""
 
 from typing import Any
 
@@ -57,7 +57,7 @@ class SettleIncidentView(AccountFormView):
         return is_plain(self.object, duties_of(self.object, self.today))
 
     def _refuse(self) -> HttpResponse:
-        """This page could no longer say that no head applies."""
+        """Redirect back with an error, because the incident no longer qualifies for closing on one page."""
         messages.error(self.request, NotPlain.default_message)
         return htmx_redirect(self.request, self.get_back_url())
 

@@ -1,4 +1,4 @@
-"""横展開: the inquiry whether the same happened in other departments, and their answers.
+"""Inquiries to other departments on whether a similar incident happened there (横展開), and their answers.
 
 Start at `services/spreading.py`.
 """

@@ -1,4 +1,5 @@
-"""An incident's outgoing papers (速報, 確報, 本人通知, press release): drafted from its facts, checked and issued.
+"""Drafts, checks and issues an incident's outgoing documents.
 
-Start at `services.py`.
+These include the prompt report (速報), the final report (確報), the notice to the persons (本人通知) and the press
+release. Start at `services.py`.
 """

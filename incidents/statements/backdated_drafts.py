@@ -1,4 +1,4 @@
-"""Composes the draft of a paper that has already left as of the day on which it did."""
+"""Drafts a document that was already sent outside the system, using the facts as of its sending date."""
 
 from datetime import date
 
@@ -31,7 +31,7 @@ def begin_left_report(
     on: date,
     actor: Actor,
 ) -> Statement:
-    """Return the report's draft, a new one if there is none, as of `sent_on`."""
+    """Return a draft that records a report already sent on `sent_on`, reusing the existing draft or creating one."""
     incident = lock_and_authorize(incident, actor, "draft_statement")
     _require_possible(incident, sent_on, on)
     draft = incident.statements.filter(kind=kind, law=law, status=PaperStatus.DRAFT).order_by("pk").last()
@@ -42,7 +42,10 @@ def begin_left_report(
 
 @transaction.atomic
 def note_departure(statement: Statement, *, sent_on: date, means: str, on: date, actor: Actor) -> Statement:
-    """Date a draft `sent_on`, and hold it to that day's facts until it is issued. What a person wrote stays."""
+    """Mark a draft as already sent on `sent_on`, which dates it and ties it to that day's facts until it is issued.
+
+    Any approval is voided. Text that a user wrote is kept.
+    """
     kind = kinds.get(statement.PAPER_KIND)
     row: Statement = kind.lock(statement.pk)
     rules.require(actor, _ACTION, row.incident)
@@ -55,7 +58,7 @@ def note_departure(statement: Statement, *, sent_on: date, means: str, on: date,
     dispatch.options = {"sent_on": str(sent_on), "means": means}
     describe(dispatch, row, dispatch.options)
     save(dispatch, actor, _ACTION)
-    if row.law:  # any other paper left with the words that it has
+    if row.law:  # only reports take the facts; other documents keep their text as sent
         services.take_facts(row, actor)
     services.redate(row, actor, _ACTION)
     row = kind.get(row.pk)

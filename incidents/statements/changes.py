@@ -1,4 +1,4 @@
-"""What has changed in the case since a statement was drafted."""
+"""Finds what has changed in an incident since one of its documents was drafted."""
 
 from copy import copy
 from datetime import date
@@ -16,30 +16,36 @@ from nerima_core.organization.municipality import organ_name
 
 
 def day_at_issue(paper_day: date) -> date:
-    """The day whose facts a draft must tell: one that is approved here is dated today at the earliest."""
+    """Return the date that a draft dated `paper_day` will have when issued.
+
+    If approvals are given in this application, that is today at the earliest.
+    """
     today = timezone.localdate()
     return today if paper_day < today and approval_mode() == Mode.IN_APPLICATION else paper_day
 
 
 def has_left(statement: Statement, dispatch: Dispatch) -> bool:
-    """Return whether the user has said that this draft went out on its date (`backdated_drafts.note_departure`)."""
+    """Return whether the user has marked the draft as already sent on its date (`backdated_drafts.note_departure`)."""
     return bool(dispatch.options.get("sent_on") == str(statement.paper_day))
 
 
 def facts_day(statement: Statement, dispatch: Dispatch) -> date:
-    """Return the day whose facts a draft must tell."""
+    """Return the date whose facts a draft must state: its own if it was already sent, else its date at issue."""
     return statement.paper_day if has_left(statement, dispatch) else day_at_issue(statement.paper_day)
 
 
 def dated(statement: Statement, day: date) -> Statement:
-    """A copy, not to be saved."""
+    """Return a copy of the statement with `day` as its date. The copy must not be saved."""
     moved = copy(statement)
     moved.paper_day = day
     return moved
 
 
 def head_facts(statement: Statement) -> list[Fact]:
-    """Those outside its sections, on the day of the paper. `issuer` and `title` are named as the fields they fill."""
+    """Return the facts that a document prints outside its sections, as of its date: the issuer and the title.
+
+    The facts `issuer` and `title` are named after the fields that they fill.
+    """
     if not statement.law:
         return drafts.head_facts(statement)
     issuer = form_items.signer(statement) if has_letterhead(statement) else organ_name(form_items.sender(statement))
@@ -48,11 +54,14 @@ def head_facts(statement: Statement) -> list[Fact]:
 
 
 def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[ChangedFact]:
-    """Of a draft that is to bear `day`. Each section records what it was drafted from itself."""
+    """Return how a draft differs from the facts as of `day`, or `[]` if it is not a draft or was erased.
+
+    Each section is compared with the generated text that it stores.
+    """
     if statement.status != PaperStatus.DRAFT or (statement.key and statement.key.erased_at):
         return []
     then = dated(statement, day)
-    if not statement.law:  # one that has left is recorded with the words that it had
+    if not statement.law:  # a document that was already sent is recorded with its text as sent
         return [] if has_left(statement, dispatch) else drafts.changes_of(then, dispatch)
     found = changes(dispatch.made_from, head_facts(then), dispatch.key) if dispatch.made_from else []
     behind = no_longer_true(then) if is_fixed(dispatch) else behind_the_facts(then)
@@ -60,5 +69,8 @@ def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[Chan
 
 
 def is_fixed(dispatch: Dispatch) -> bool:
-    """Return whether a draft may have its approval. Where that is given on paper, nothing here shows it."""
+    """Return whether the draft must be treated as fixed, because its approval was requested or given.
+
+    It always is if approvals are not given in this application, which then cannot know.
+    """
     return dispatch.approval not in ("", Approval.RETURNED) or approval_mode() != Mode.IN_APPLICATION

@@ -1,4 +1,6 @@
-"""The fields of a report's form that ask what the office chooses to state."""
+"""The choice fields of a report's form: "under investigation" checkboxes, the report type and the
+publication status.
+"""
 
 from collections.abc import Collection, Sequence
 
@@ -15,8 +17,12 @@ class ChoicesForm(TwoColumnForm):
     choice_names: Sequence[str] = ()
 
     def ask_marks(self, unknown: Collection[str]) -> None:
-        """`unknown` are the keys of the sections whose fact the incident lacks."""
-        if self.statement.kind == StatementKind.FINAL:  # there an item is 未判明, with a day
+        """Add an "under investigation" (調査中) checkbox for each eligible section in `unknown`, except in a final
+        report.
+
+        `unknown` has the keys of the sections whose fact the incident lacks.
+        """
+        if self.statement.kind == StatementKind.FINAL:  # a final report marks an item as unknown (未判明), with a date
             return
         for key, label in INVESTIGABLE.items():
             if key in unknown:
@@ -27,13 +33,15 @@ class ChoicesForm(TwoColumnForm):
                 self.choice_names = [*self.choice_names, f"investigated_{key}"]
 
     def choose_text(self, section: StatementSection) -> bool:
-        """Offer 報告種別 or 公表 as a choice, if this section is one."""
+        """Add a choice field if the section is the report type (報告種別) or publication (公表), and return whether it
+        did.
+        """
         texts = {"report_type": REPORT_TYPES.get(self.statement.kind), "publication": PUBLICATIONS}.get(section.key)
         if not texts or "\n" in section.text:
             return False
         if self.statement.incident.status == IncidentStatus.CANCELLED:
             return False
-        # What is stored says more than the bare choice, such as the day.
+        # Offer the stored text as a choice, because it may say more than the bare option, such as the date.
         stored = [text for text in (section.text, section.drafted) if text and "\n" not in text]
         others = [text for text in texts if not section.drafted.startswith(text)]
         options = [(text, text) for text in dict.fromkeys([*stored, *others])]
@@ -49,6 +57,10 @@ class ChoicesForm(TwoColumnForm):
             self.order_fields(order)
 
     def marks(self) -> str:
-        """Return the incident's `investigated`. A preview calls it on a form with errors too."""
+        """Return the comma-separated keys of the items marked "under investigation", for the incident's `investigated`
+        field.
+
+        The preview calls this even if the form has errors.
+        """
         is_marked = self.statement.incident.is_investigated
         return ",".join(key for key in INVESTIGABLE if self.cleaned_data.get(f"investigated_{key}", is_marked(key)))

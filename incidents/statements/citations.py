@@ -1,6 +1,4 @@
-"""The official titles of the laws for a paper that goes out; the screens use the short names of
-`common.breach_rules`.
-"""
+"""Cites laws by their official titles for outgoing documents. Screens use the short names in `common.breach_rules`."""
 
 from collections.abc import Sequence
 
@@ -14,13 +12,16 @@ _SAME_RULE = "同規則"
 
 
 def in_full(article: str) -> str:
-    """「番号法第29条の4第1項」 with the title of its law."""
+    """Expand the short law name in a citation, such as 「番号法第29条の4第1項」, to the law's official title."""
     name, mark, rest = article.partition("第")
     return _TITLES.get(name, name) + mark + rest
 
 
 def heads_in_full(heads: Sequence[ReportCriterion]) -> str:
-    """Heads of one rule, one a line; the first names the rule."""
+    """Cite reporting criteria (号) of one regulation, one per line.
+
+    Only the first line names the regulation in full.
+    """
     articles = [
         _SAME_RULE + head.article[head.article.index("第") :] if place else in_full(head.article)
         for place, head in enumerate(heads)

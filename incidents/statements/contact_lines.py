@@ -14,14 +14,16 @@ from nerima_core.dispatches.models import Way
 
 
 def reported_lines(facts: Facts) -> list[str]:
-    """Return a report's row for each contact with the persons, and the numbers that the desk counts."""
+    """Return a report's lines for the contacts with the affected persons, followed by the totals by notification
+    status.
+    """
     rows = printed_rows.by_column(printed_rows.in_order(_contacts(facts)))
     if not rows:
         return []
     lines = [f"{row.when}　{row.text}" for row in rows]
     groups = duties_of(facts.incident, facts.day).notice.groups
     if groups.total and not groups.is_outnumbered:
-        # Below an upper bound nobody knows how many remain.
+        # If the total is only an upper bound, the number remaining is unknown.
         remaining = [] if groups.bound else groups.remaining_words("名")
         lines.append("本人通知の状況：" + "、".join([groups.notified_words("名"), *remaining]))
     if groups.unaffected:
@@ -30,7 +32,10 @@ def reported_lines(facts: Facts) -> list[str]:
 
 
 def _contacts(facts: Facts) -> Iterator[Entry]:
-    """A letter that was issued here counts by its own record, with or without its line among the contacts."""
+    """Yield a report entry for each call, visit or letter to the affected persons.
+
+    A letter issued in this system appears exactly once, whether or not it also has a `Telling` row.
+    """
     tellings = {telling.pk: telling for telling in facts.tellings}
     letters = []
     for notice in facts.notices:

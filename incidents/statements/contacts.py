@@ -1,4 +1,6 @@
-"""A 問合せ先 is typed text, so it can outlast the 課 or the officer that it names."""
+"""Keeps the free-text contact details (問合せ先) current when the section (課) or officer that they name
+has changed.
+"""
 
 import re
 from collections.abc import Sequence
@@ -21,9 +23,10 @@ _PERSONAL_LINE = re.compile(r"^(担当者|メール)[ 　:：]+(.*)$", re.MULTIL
 
 @request_cached
 def contact_on(contact: str, day: date) -> str:
-    """With the present name of each renamed 課, and the successors of each that is gone by `day`.
+    """Return the contact text with renamed sections (課) updated, and those abolished by `day` replaced by their
+    successors.
 
-    A name that follows 旧 is meant as it is.
+    A name that follows 旧 ("former") is left as it is.
     """
     if not contact:
         return contact
@@ -31,12 +34,12 @@ def contact_on(contact: str, day: date) -> str:
     longest = trail.order_by(Length("name").desc(), "-history_id").values("name")[:1]
     named = Department.objects.sections().annotate(typed_name=Subquery(longest)).filter(typed_name__isnull=False)
     present: dict[str, str] = {}
-    # Of two that have borne one name, the later one counts.
+    # If two sections have had the same name, the later one wins.
     for unit in named.select_related("parent").order_by(F("valid_to").asc(nulls_last=True), "pk"):
         heirs = [] if unit.exists_on(day) else successors_on(unit, day)
         present[unit.name] = "、".join(one.name for one in heirs)
         present["".join(unit.full_name.split())] = "、".join(one.full_name for one in heirs)
-        # A former name yields to a 課 that bears it now.
+        # A former name does not override a section that currently has that name.
         present.setdefault(unit.typed_name, present[unit.name] or unit.name)
     if not any(present.values()):
         return contact
@@ -45,12 +48,18 @@ def contact_on(contact: str, day: date) -> str:
 
 
 def contact_unit(departments: Sequence[str]) -> str:
-    """Propose the first that is no school, whose name and telephone would tell the public whose pupils they are."""
+    """Return the first department name that is not a school's, or "" if there is none.
+
+    A school's name and telephone number would reveal whose pupils are affected.
+    """
     return next((name for name in departments if not _SCHOOL.search(name)), "")
 
 
 def last_mail_address() -> str:
-    """Return the office's line メール in its last report to the Commission, to offer it. A leaver's is not offered."""
+    """Return the contact email address in the office's last report to the Commission, as a suggestion.
+
+    Return "" if there is none, or if that report names an officer who has left the office.
+    """
     reports = Statement.objects.issued().filter(kind__in=LEAK_REPORTS)
     sections = StatementSection.objects.filter(statement__in=reports, key="contact", is_removed=False)
     last = sections.order_by("-statement").first()
@@ -60,7 +69,10 @@ def last_mail_address() -> str:
 
 
 def leavers_in(contact: str) -> list[str]:
-    """Return the former officers whom a report's contact names, in full or by a family name that no successor has."""
+    """Return the names of the privacy office's former staff who appear in a report's contact details.
+
+    A full name matches, and so does a family name that no current staff member shares.
+    """
     if not contact or f"担当者　{TO_FILL}" in contact:
         return []
     named = {alphanumerics(value) for _, value in _PERSONAL_LINE.findall(contact)}
@@ -73,13 +85,13 @@ def leavers_in(contact: str) -> list[str]:
 
 
 def without_leavers(contact: str) -> str:
-    """Blank the name and the mail address that a new report would take over from somebody who has left."""
+    """Replace the contact's name and email address with placeholders if it names someone who has left the office."""
     return _PERSONAL_LINE.sub(rf"\1　{TO_FILL}", contact) if leavers_in(contact) else contact
 
 
 @request_cached
 def _officers() -> list[tuple[str, bool]]:
-    """Return the name of everybody who has worked in the office, and whether they still do."""
+    """Return a (name, is still there) pair for everybody who has ever worked in the privacy office."""
     ever = Assignment.history.filter(role=Role.OFFICE).values("user_id")
     today = Assignment.objects.as_of(timezone.localdate()).filter(in_service("user__"), role=Role.OFFICE)
     users = User.objects.filter(pk__in=ever).annotate(is_present=Exists(today.filter(user=OuterRef("pk"))))

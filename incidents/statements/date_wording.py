@@ -1,4 +1,4 @@
-"""How a report to the Commission words an incident's days."""
+"""Formats an incident's dates for a report to the Commission."""
 
 import re
 
@@ -8,19 +8,27 @@ from nerima_core.common.municipality import localize
 
 
 def without_receivers(text: str) -> str:
-    """Return an overview as it was drafted before the number of receivers was known."""
+    """Return an overview text without the sentence on how many people received the data.
+
+    This gives the text as it was drafted before that number was known.
+    """
     return re.sub(r"\n対象の個人情報を受け取った方は、[\d,]+名です。", "", text)
 
 
 def occurred_words(incident: Incident) -> str:
-    """Return the day of occurrence. The fiscal year in which a plain 不明 is counted was entered by nobody."""
+    """Return the incident's occurrence date as text.
+
+    An unknown date is just 不明, without the fiscal year in which it is counted, because no user entered that year.
+    """
     if incident.occurred_on.text == occurrence.UNKNOWN:
         return occurrence.UNKNOWN
     return incident.occurred_words
 
 
 def known_days(incident: Incident) -> list[str]:
-    """Return the days of knowing other than the 発覚日, each under its own label."""
+    """Return a labelled line for each date on which the incident became known that differs from the discovery date
+    (発覚日).
+    """
     days = {"所管課が知った日": incident.department_knew_on.told()}
     if not incident.noticed_on and incident.first_known_on != incident.department_knew_on:
         days = {localize("情報公開課が知った日"): incident.office_knew_on.told(), **days}

@@ -1,4 +1,4 @@
-"""What the drafter and the approver should know before a paper leaves."""
+"""Warnings for the drafter and the approver of an incident's document before it is sent."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -43,7 +43,10 @@ def _about_release(release: Statement, sections: Sequence[StatementSection]) -> 
 
 
 def _about_other_numbers(statement: Statement) -> Iterator[str]:
-    """These keep their numbers when the count changes, and only a person knows which of the two is right."""
+    """Yield warnings if the number of persons contacted or of email recipients conflicts with the number affected.
+
+    Those numbers are not updated when the count changes, and only a person can tell which is right.
+    """
     facts = facts_of(statement.incident, day_at_issue(statement.paper_day))
     total = total_persons(facts.counts)
     if not (total and total.value):
@@ -63,7 +66,9 @@ def _about_other_numbers(statement: Statement) -> Iterator[str]:
 
 
 def _about_harmless_report(report: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
-    """A head and the sentence that nothing leaked contradict each other, unless the office explains them."""
+    """Yield a warning if the report cites a reporting criterion but also says that nothing leaked, without explaining
+    why.
+    """
     incident = report.incident
     if not incident.is_all_clear or not facts_of(incident, day_at_issue(report.paper_day)).heads:
         return
@@ -76,7 +81,10 @@ def _about_harmless_report(report: Statement, sections: Sequence[StatementSectio
 
 
 def _about_outdated_texts(paper: Statement) -> Iterator[str]:
-    """Name the ticked texts too, because the approver should know that they were kept on purpose."""
+    """Yield a warning for each section of the draft whose text is older than its facts.
+
+    Confirmed texts are included, because the approver should know that they were kept on purpose.
+    """
     marks = marks_of(paper, with_ticked=True)
     if not marks or (paper.pk and is_left_report(paper)):
         return

@@ -1,4 +1,4 @@
-"""The form that begins a report which was made elsewhere."""
+"""The form that starts recording a report to the Commission that was already made outside this system."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -16,7 +16,10 @@ from nerima_core.web.forms import StepForm
 
 
 class LeftReportForm(StepForm):
-    """The page's `query` may name the law, and the contact whose day and way are offered."""
+    """The form for the law, date and means of a report that was already sent to the Commission.
+
+    The page's `query` may give the law, and a contact whose date and means become the initial values.
+    """
 
     def __init__(self, *args: Any, incident: Incident, kind: str, query: Mapping[str, Any], on: date) -> None:
         super().__init__(*args)

@@ -1,6 +1,6 @@
-"""What a 速報, 確報 or 本人通知 with a letterhead says besides the items of the law.
+"""The items that a prompt report (速報), final report (確報) or notice (本人通知) has beyond those the law lists.
 
-Who sends it, on what basis, and the details that the Commission's form asks for.
+These are the sender, the legal basis, and the details that the Commission's form requires.
 """
 
 from collections.abc import Iterable, Sequence
@@ -40,14 +40,14 @@ from nerima_core.printing import letterhead
 from nerima_core.printing.prose.placeholders import TO_FILL
 from registry.records.partners.names import partner_named
 
-LAW = "law"  # the key of what stands for {law} in a layout
+LAW = "law"  # the key of the text that replaces {law} in a layout
 WITHDRAWN = "取下げのため、記載事項なし"
 DATED_AT_ISSUE = "発出すると、その日の日付になります。送付済みの書類は、発出の画面から送付済みとして登録します。"
-FACILITY = "施設　"  # begins the line of 報告者 that names a hospital or clinic
-# Where the incident does not say these, a later report repeats what was typed into the last one.
+FACILITY = "施設　"  # starts the line of the reporter item (報告者) that names a hospital or clinic
+# If the incident lacks these, a later report repeats what was entered in the previous one.
 _CARRIED = ("finder", "media", "contact", "reporter", "contractor")
 _OFFICES_OWN = ("to", "lead", "reporter", "contact")
-# What the office may choose in place of what the stored papers and days give.
+# The options that the office may choose instead of the text derived from the stored documents and dates.
 REPORT_TYPES: dict[str, tuple[str, str]] = {
     StatementKind.PROMPT: ("新規・速報", "続報・速報"),
     StatementKind.FINAL: ("新規・確報（速報を兼ねる）", "続報・確報"),
@@ -57,7 +57,11 @@ _NAMES = {StatementKind.PROMPT.value: "速報", StatementKind.FINAL.value: "確�
 
 
 def sender(statement: Statement) -> Department | None:
-    """The first department that holds the data and is bound by the statement's law."""
+    """Return the department that sends the statement: the first that holds the data and is bound by the statement's
+    law.
+
+    Fall back to the first that holds the data. Return None if no department is known.
+    """
     holders = [one for one in holders_of([statement.incident_id])[statement.incident_id] if one.department]
     bound = [one for one in holders if statement.law in LAWS_OF[one.body]] or holders
     return _department(bound[0].department or 0) if bound else None
@@ -69,26 +73,30 @@ def _department(key: int) -> Department:
 
 
 def other_organ(statement: Statement) -> str:
-    """Return the name of the sending 実施機関, unless that is the municipality's head."""
-    head = organ_name()  # first, because `holders_of` names an organ by the municipality that was last read
+    """Return the name of the organ (実施機関) that holds the incident's data, or "" if that is the mayor."""
+    head = organ_name()  # must come first: `holders_of` names organs using the last loaded municipality
     holder = holders_of([statement.incident_id])[statement.incident_id][0]
     return "" if holder.organ == head else holder.organ
 
 
 def signer(statement: Statement) -> str:
-    """The 実施機関 with its head on the day of the paper."""
+    """Return the signature line: the sending organ (実施機関) and its head on the document's date."""
     return request_cached(signature)(sender(statement), statement.paper_day)
 
 
 def notice_basis(incident: Incident) -> str:
-    """Return the articles that ask for a notice to the persons."""
+    """Return the full citations of the articles that require notifying the incident's affected persons,
+    or "" if none.
+    """
     laws = read_scope(incident, is_answered=True).laws
     found = {head.law for head in found_heads(incident)}
     return "および".join(citations.in_full(NOTICE_ARTICLES[law]) for law in laws if law in found)
 
 
 def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
-    """A report's drafts by key of section."""
+    """Return a dict from section key to generated text for a report's form items, such as its type, reporter and
+    contact.
+    """
     incident, ours = facts.incident, municipality.current()
     before = _issued_before(statement)
     earlier = [row for row in before if row.law == statement.law]
@@ -124,7 +132,10 @@ def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
 
 
 def _withdrawn_items(facts: Facts) -> dict[str, str]:
-    """A withdrawal names the matter and what was done. What was feared or planned before it no longer holds."""
+    """Return the section texts that override the usual ones in a report that withdraws an earlier report.
+
+    A withdrawal names the incident and what was done. What was feared or planned before no longer applies.
+    """
     items = dict.fromkeys(("cause", "secondary_damage", "measures", "other"), WITHDRAWN)
     if not (facts.released_on or facts.incident.published_on):
         items["publication"] = WITHDRAWN
@@ -132,7 +143,9 @@ def _withdrawn_items(facts: Facts) -> dict[str, str]:
 
 
 def _facilities(statement: Statement) -> str:
-    """A further line for the hospitals and clinics whose data the report is about."""
+    """Return an extra reporter line that names the hospitals and clinics whose data the report covers,
+    or "" if none.
+    """
     if statement.law not in LAWS_OF[Body.MEDICAL]:
         return ""
     holders = holders_of([statement.incident_id])[statement.incident_id]
@@ -142,9 +155,9 @@ def _facilities(statement: Statement) -> str:
 
 
 def _issued_before(statement: Statement) -> list[Statement]:
-    """The other papers of the incident that had been sent by the day of this one, oldest first."""
+    """Return the incident's other documents that had been sent by the statement's date, oldest first."""
     others = [row for row in _left_by(statement.incident, statement.paper_day) if row.pk != statement.pk]
-    # The order within its own day.
+    # Among documents issued on the same day, keep only those created before this one.
     return [row for row in others if not (row.issued_on == statement.issued_on and row.pk > statement.pk)]
 
 
@@ -154,7 +167,7 @@ def _left_by(incident: Incident, day: date) -> list[Statement]:
 
 
 def last_reported(report: Statement) -> list[StatementSection]:
-    """Return the sections of the last report that was sent before it, under its own law if there is one."""
+    """Return the sections of the last report sent before `report`, preferring one under the same law."""
     before = _issued_before(report)
     earlier = [row for row in before if row.law == report.law]
     reports = [row for row in earlier or before if row.kind in LEAK_REPORTS and row.sent_on]
@@ -167,13 +180,18 @@ def _sections_of(report: Statement) -> list[StatementSection]:
 
 
 def unreported(report: Statement, text: str) -> str:
-    """Return the lines of a text that the last report did not print. Nobody in the office may have read them yet."""
+    """Return the lines of `text` that the previous report did not print.
+
+    Nobody in the office may have read them yet.
+    """
     sent = "\n".join(section.text for section in last_reported(report))
     return "\n".join(line for line in text.splitlines() if line.strip() not in sent)
 
 
 def likely_names(report: Statement, sections: Iterable[StatementSection]) -> list[str]:
-    """Return the words that look like names or internal remarks in what it tells for the first time."""
+    """Return the words that look like names or internal remarks in the report's text that is new since the previous
+    one.
+    """
     told = [section.text for section in sections if not section.is_removed and section.key not in _OFFICES_OWN]
     text = unreported(report, "\n".join(told))
     return list(dict.fromkeys([*find_names(text), *remarks_in(text)]))
@@ -211,13 +229,16 @@ def _contractor(incident: Incident) -> str:
         name = name if contract.partner_is_open else contract.partner_name or name
     if incident.actor == ActorKind.SUBCONTRACTOR:
         name = _with_prime_contractor(incident, name)
-    if incident.actor_note and (name in incident.actor_note or name == f"名称　{TO_FILL}"):  # the note names it
+    if incident.actor_note and (name in incident.actor_note or name == f"名称　{TO_FILL}"):  # the note already names it
         name = ""
     return f"あり：{incident.actor_words}\n{name}".strip()
 
 
 def _with_prime_contractor(incident: Incident, name: str) -> str:
-    """The incident's partner may be either company, so only its contract tells which one has subcontracted."""
+    """Return the subcontractor's `name` together with a line for the prime contractor, if the contract names one.
+
+    The incident's partner may be either company, so only the contract shows which one subcontracted the work.
+    """
     contract = contract_of(incident)
     if contract is None or contract.partner_is_open or not contract.partner_name:
         return name
@@ -230,7 +251,7 @@ def _with_prime_contractor(incident: Incident, name: str) -> str:
 
 
 def _events(facts: Facts) -> str:
-    """Each line with its whole date, as a web form takes them."""
+    """Format the timeline as a bulleted list with the full date on every event, as a web form needs it."""
     lines, day = [], ""
     for entry in facts.events:
         day = entry.day.told() or day
@@ -240,6 +261,8 @@ def _events(facts: Facts) -> str:
 
 
 def _contact() -> str:
-    """The privacy office: the only address and telephone that the settings hold are its own."""
+    """Return the privacy office's contact details, because the settings contain no other address or
+    telephone number.
+    """
     telephone = "" if municipality.current().telephone else f"\n電話　{TO_FILL}"
     return letterhead.contact() + telephone

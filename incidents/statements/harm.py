@@ -1,4 +1,6 @@
-"""What a report to the Commission says became of the data, and whether a 確報 still lacks that."""
+"""The lines of a report to the Commission on what happened to the data, and the check that a final report (確報) has
+them.
+"""
 
 from incidents.models import Incident, IncidentStatus, Recipient, Statement, StatementKind
 from incidents.models.choices import Harm
@@ -9,7 +11,7 @@ UNANSWERED = Blocker.in_field("fact_leakage", "漏えい・滅失・毀損", "�
 
 
 def has_harm(incident: Incident) -> bool:
-    """Return whether any of the three has happened or is feared."""
+    """Return whether leakage, loss or damage of the incident's data has happened or is feared."""
     return not {incident.leakage, incident.loss, incident.damage}.isdisjoint({Harm.YES, Harm.FEARED})
 
 
@@ -20,14 +22,20 @@ def harm_line(incident: Incident) -> str:
 
 
 def receiver_line(incident: Incident) -> str:
-    """A receiver that was entered while a leak was feared is not printed once there is none."""
+    """Return the report line on who received the leaked data, or "" if nobody did.
+
+    A recipient that was entered while a leak was feared is not printed once the leak is ruled out.
+    """
     if incident.leakage == Harm.NO or incident.recipient in ("", Recipient.NOBODY):
         return ""
     return f"漏えい先：{incident.get_recipient_display()}"
 
 
 def lacks_harm(report: Statement) -> bool:
-    """A withdrawal needs no answer, and a draft that an earlier release let go for approval keeps that approval."""
+    """Return whether a final report (確報) still lacks the answer on whether data was leaked, lost or damaged.
+
+    A withdrawal needs no answer. A draft that an earlier release let be submitted for approval keeps that approval.
+    """
     if report.kind != StatementKind.FINAL or report.incident.status == IncidentStatus.CANCELLED:
         return False
     if harm_line(report.incident):

@@ -1,4 +1,4 @@
-"""Words that mark a remark for colleagues, which a department may have typed among the facts."""
+"""Finds words that mark an internal remark, which a department may have entered among an incident's facts."""
 
 import re
 

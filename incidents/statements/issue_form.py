@@ -1,4 +1,4 @@
-"""The form by which a paper is issued, with its line among the contacts."""
+"""The form that issues an incident's document and optionally records it among the notified parties."""
 
 from typing import Any
 
@@ -12,12 +12,12 @@ from incidents.statements.recipients import notice_recipients, sequel_size
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.forms import TwoColumnLockForm
 
-_FIRST = "first"  # those who have had no notice, where others are owed an addition. Reach.OWED counts both
+_FIRST = "first"  # persons with no notice yet, when others need a supplement; Reach.OWED covers both
 _BOTH = "上の両方"
 
 
 class IssueForm(TwoColumnLockForm):
-    """書類の発出."""
+    """The form that issues (発出) an incident's document."""
 
     allow_missing = forms.BooleanField(
         label="外字・未対応文字を〓で印刷する",
@@ -45,7 +45,10 @@ class IssueForm(TwoColumnLockForm):
             self._ask_about_recipients(statement)
 
     def _ask_about_recipients(self, statement: Statement) -> None:
-        """A choice names its number, and that is recorded unless the office types another."""
+        """Add the fields for which group of affected persons receives the notice, and how many.
+
+        A choice may show its group's size, which is recorded unless the user enters another number.
+        """
         groups, reach, number = notice_recipients(statement)
         labels = {key: label for key, label in Reach.choices if key != Reach.UNDELIVERED}
         is_mixed = bool(reach) and 0 < groups.owed_again < groups.owed
@@ -70,7 +73,7 @@ class IssueForm(TwoColumnLockForm):
         self.fields["reach"] = forms.ChoiceField(
             label="通知の相手",
             choices=list(labels.items()),
-            required=False,  # the issue needs it, and a request for approval does not
+            required=False,  # needed to issue, but not to request approval
             initial="" if is_mixed else reach,
             widget=forms.RadioSelect if is_asked else forms.HiddenInput,
             help_text=f"{groups}{dropped}通知済みの本人に再度送る場合は、通知した人数は増えません。",

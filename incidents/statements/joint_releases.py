@@ -1,4 +1,4 @@
-"""複数の事故のプレスリリース: which incidents one release may announce, and who may read it."""
+"""Joint press releases: which incidents one release may announce together, and who may read it."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -13,19 +13,23 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 
-MOST = 20  # incidents of one release
+MOST = 20  # incidents in one press release
 _RECENT = timedelta(days=366)
 
 
 def candidates(incident: Incident, today: date) -> QuerySet[Incident]:
-    """Those under way, and those reported within a year that are closed but not published; none that is withheld."""
+    """Return the other incidents that may share a press release with `incident`.
+
+    These are the open ones, and the closed but unpublished ones reported within a year, unless publication was
+    declined.
+    """
     closed = Q(status=IncidentStatus.CLOSED, published_on__start="", filed_on__gte=today - _RECENT)
     rows = Incident.objects.filter(Q(status=IncidentStatus.OPEN) | closed).exclude(publication=Publication.WITHHELD)
     return rows.exclude(pk=incident.pk).order_by("occurred_on__start", "pk")
 
 
 def incidents_of(statement: Statement) -> list[Incident]:
-    """All that a statement is about, its own first."""
+    """Return all the incidents that a statement covers, its own first."""
     is_release = statement.pk and statement.kind == StatementKind.PRESS_RELEASE
     return [statement.incident, *(_joined(statement) if is_release else ())]
 
@@ -36,13 +40,13 @@ def _joined(release: Statement) -> list[Incident]:
 
 
 def statements_about(incident: Incident) -> StatementQuerySet:
-    """Its own statements, and the releases of other incidents that announce it too."""
+    """Return the incident's own statements, and other incidents' joint press releases that also announce it."""
     joint = JointIncident.objects.filter(incident=incident).values("statement")
     return Statement.objects.filter(Q(incident=incident) | Q(pk__in=joint))
 
 
 def hidden_from(actor: Actor) -> QuerySet[JointIncident]:
-    """The rows of joint releases with an incident that `actor` may not see."""
+    """Return the `JointIncident` rows that link a joint press release to an incident that `actor` may not see."""
     if isinstance(actor, User) and rules.may_on_all(actor, "view_statement"):
         return JointIncident.objects.none()
     visible = rules.permitted(Incident.objects.all(), actor, "view_statement").values("pk")
@@ -50,12 +54,17 @@ def hidden_from(actor: Actor) -> QuerySet[JointIncident]:
 
 
 def readable(incident: Incident, actor: Actor) -> StatementQuerySet:
-    """`statements_about`, but a joint release that has not gone out only for those who see all its incidents."""
+    """Return the statements about the incident that `actor` may read.
+
+    An unissued joint press release is included only if `actor` may see all its incidents.
+    """
     return statements_about(incident).exclude(pk__in=_unreadable(actor)).with_disposal()
 
 
 def readable_about(incidents: QuerySet[Incident], actor: Actor) -> StatementQuerySet:
-    """`readable` for several incidents."""
+    """Return the statements about any of the incidents, except unissued joint releases with an incident hidden from
+    `actor`.
+    """
     joint = JointIncident.objects.filter(incident__in=incidents).values("statement")
     rows = Statement.objects.filter(Q(incident__in=incidents) | Q(pk__in=joint))
     return rows.exclude(pk__in=_unreadable(actor)).with_disposal()

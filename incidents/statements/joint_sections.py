@@ -1,4 +1,4 @@
-"""The sections of a press release about several incidents: one opening, each incident whole, one ending."""
+"""Arranges the sections of a joint press release: one opening, each incident's sections in turn, and one ending."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -6,13 +6,13 @@ from dataclasses import dataclass, replace
 from incidents.models import Style
 from nerima_core.printing.prose.paste_cleanup import BAR
 
-CASE = "case"  # the key of the section that begins an incident, before its number
+CASE = "case"  # the key of the section that begins an incident, followed by its number
 _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
 
 
 @dataclass(frozen=True)
 class Drafted:
-    """下書きの節."""
+    """One generated section of a draft document, not yet saved."""
 
     key: str
     heading: str
@@ -21,14 +21,17 @@ class Drafted:
 
 
 def layout_key(key: str) -> str:
-    """Return the layout's key for a section: "cause" for "cause-2", the second incident's."""
+    """Return a section's layout key, without a joint release's incident number: "cause" for "cause-2"."""
     return key.partition("-")[0]
 
 
 def one_after_another(
     drafts: Sequence[Sequence[Drafted]], titles: Sequence[str], own_keys: Collection[str]
 ) -> list[Drafted]:
-    """Join the releases that each incident would have alone. `own_keys` are the sections that tell of an incident."""
+    """Merge the sections of each incident's own press release into one joint release.
+
+    `own_keys` are the sections that describe one incident, and are repeated for each. The others appear once.
+    """
     opening: list[Drafted] = []
     ending: list[Drafted] = []
     shared = opening
@@ -56,7 +59,9 @@ def _of_incident(sections: Sequence[Drafted], number: int, title: str) -> Iterat
 
 
 def _shared(versions: Sequence[Drafted]) -> Drafted:
-    """Print once what is the same for all. Different contacts each say which incident they answer for."""
+    """Merge the incidents' versions of a shared section: once if they are identical, else each labelled with its
+    incident.
+    """
     if len({section.text for section in versions}) == 1:
         return versions[0]
     parts = [f"（{_name(number)}）\n{section.text}" for number, section in enumerate(versions, 1) if section.text]
@@ -68,5 +73,8 @@ def _name(number: int) -> str:
 
 
 def _label(number: int, title: str) -> str:
-    """A bar in it would make a row of a timeline."""
+    """Return the numbered heading for an incident in a joint release.
+
+    A bar is replaced, as it would make a timeline row.
+    """
     return f"{_name(number)}　{title.replace(BAR, '／')}"

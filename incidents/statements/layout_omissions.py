@@ -1,4 +1,4 @@
-"""How a report to the Commission is made from its layout, for the warning about what an edited one leaves out."""
+"""Renders a report to the Commission with a given layout, to warn about content that an edited layout omits."""
 
 from incidents.models import Statement
 from incidents.statements.checks import drafted_from, layout_of

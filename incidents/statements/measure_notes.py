@@ -1,4 +1,4 @@
-"""The brackets that follow a measure in a paper: who takes it, by when, and whether it is done."""
+"""The bracketed note after a preventive measure in a document: who carries it out, by when, and whether it is done."""
 
 import re
 
@@ -6,13 +6,16 @@ from incidents.models import ActorKind, Measure
 from incidents.statements.facts import Facts
 from nerima_core.common.wareki import format_date
 
-DONE = "（実施済み）"  # the past tense would misstate a practice that goes on
-NOTE = re.compile("（(実施者：.*|実施済み)）$")  # as a letter or a release of 1.0.0 has it
+DONE = "（実施済み）"  # the past tense would misstate an ongoing practice
+NOTE = re.compile("（(実施者：.*|実施済み)）$")  # the format in a letter or press release from 1.0.0
 _STATE = re.compile("（(実施済み|期限：[^）]*)）|、(実施済み|期限：[^）]*)(?=）)")
 
 
 def measure_note(facts: Facts, measure: Measure) -> str:
-    """Unless the incident is a contractor's, every reader takes a measure for the ward's own."""
+    """Return the bracketed note for a measure, with who carries it out and its deadline or completion, or "".
+
+    The party is omitted if the incident is the ward's own, because readers then assume the ward.
+    """
     parts = []
     if measure.by_whom and facts.incident.actor != ActorKind.WARD:
         parts.append(f"実施者：{measure.by_whom}")
@@ -24,7 +27,7 @@ def measure_note(facts: Facts, measure: Measure) -> str:
 
 
 def says_the_same(drafted: str, now: str) -> bool:
-    """Whether two drafts of a section tell the same. A promise that has been kept since is still true."""
+    """Return whether two generated texts of a section are equivalent: equal, except for measures completed since."""
     before = drafted.split("\n")
     after = now.split("\n")
     return len(before) == len(after) and all(map(_is_same_line, before, after, strict=False))

@@ -1,4 +1,4 @@
-"""Filling the gaps of a report. What is typed there and is a fact of the case is stored in the case too."""
+"""Services that fill in the gaps of a report. Facts entered there are also stored on the incident."""
 
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -36,22 +36,22 @@ from nerima_core.organization import rules
 from nerima_core.printing.prose.paste_cleanup import BAR
 from nerima_core.printing.prose.placeholders import alphanumerics, has_blank
 
-# By the key of a section, the column of the incident that it prints.
+# Maps a section key to the incident field that the section prints.
 COLUMNS = {"cause": "cause", "data_items": "data_items", "finder": "finder", "media": "media", "other": "remarks"}
 
 
 @dataclass(frozen=True)
 class Counts:
-    """The figures that were entered into a draft."""
+    """The affected and handled counts that a user entered in a draft report."""
 
     affected: Sequence[figures.Figure]
     handled: Sequence[figures.Figure]
 
 
 def unknown_facts(statement: Statement) -> set[str]:
-    """The keys of the sections whose fact the case still lacks and takes from the draft."""
+    """Return the keys of the statement's sections whose fact the incident still lacks, and will take from the draft."""
     incident = statement.incident
-    if incident.status == IncidentStatus.CANCELLED:  # it takes none
+    if incident.status == IncidentStatus.CANCELLED:  # a cancelled incident takes no new facts
         return set()
     facts = facts_of(incident, statement.paper_day)
     is_unknown = {
@@ -66,7 +66,10 @@ def unknown_facts(statement: Statement) -> set[str]:
 
 
 def answered_since(statement: Statement, sections: Sequence[StatementSection]) -> set[str]:
-    """Return the keys of a saved draft's gaps that the case can fill by now. Saving the draft fills them."""
+    """Return the keys of a saved draft's incomplete sections that the incident's facts can now fill.
+
+    Saving the draft fills them.
+    """
     gaps = {row.key for row in sections if row.pk and row.text == row.drafted and _is_gap(row.text)}
     if not gaps:
         return set()
@@ -78,7 +81,7 @@ def _is_gap(text: str) -> bool:
 
 
 def typed_facts(statement: Statement, texts: Mapping[str, str], secondary_damage: str = "") -> dict[str, str]:
-    """Those of `texts`, by key of section, that the case takes."""
+    """Return the entries of `texts`, by section key, that state a fact which the incident still lacks."""
     told = {key: text for key, text in texts.items() if completeness.states_a_fact(text)}
     if secondary_damage:
         told["secondary_damage"] = texts.get("secondary_damage", "")
@@ -86,7 +89,7 @@ def typed_facts(statement: Statement, texts: Mapping[str, str], secondary_damage
 
 
 def columns_of(facts: Mapping[str, str], secondary_damage: str) -> dict[str, object]:
-    """The incident's values for `typed_facts`."""
+    """Convert the result of `typed_facts` into a dict of incident field values."""
     values: dict[str, object] = {name: facts[key] for key, name in COLUMNS.items() if key in facts}
     if "secondary_damage" in facts:
         values |= {"secondary_damage": secondary_damage, "secondary_damage_note": facts["secondary_damage"]}
@@ -94,7 +97,7 @@ def columns_of(facts: Mapping[str, str], secondary_damage: str) -> dict[str, obj
 
 
 def event_lines(text: str, incident: Incident) -> list[Line]:
-    """Typed lines of the course of events. Those above the first date are kept without one. Raises ValidationError."""
+    """Parse entered text into timeline lines. Lines above the first date are kept undated. Raises ValidationError."""
     lines = [line.replace(BAR, " ").strip().removeprefix("・") for line in text.splitlines() if line.strip()]
     if not lines:
         return []
@@ -130,11 +133,11 @@ def complete_statement(
     investigated: str | None = None,
     reread: Collection[str] = (),
 ) -> Statement:
-    """`edit_statement` for the sections in `texts`, by key; then the draft takes the present facts.
+    """Save `texts` into a draft report by section key, store any new facts on the incident, and refresh the draft.
 
-    `secondary_damage` is the case's choice, `values` are other columns of it, and `events` are added to its timeline.
-    `counts` are the figures that it lacked, and `item_change` is as `edit_incident` takes it.
-    `reread` has the stamp of the marks that the user ticked.
+    `secondary_damage` is the choice for the incident, `values` are its other fields, and `events` are added to its
+    timeline. `counts` are the figures that it lacked, and `item_change` is passed to `edit_incident`. `reread` contains
+    the hash of the outdated-text warnings that the user confirmed.
     """
     rules.require(actor, "complete_statement", statement.incident)
     ticked = ticked_sections(statement, reread)
@@ -177,7 +180,9 @@ def complete_statement(
 
 @transaction.atomic
 def write_statement(unsaved: Statement, *, on: date, actor: Actor, **typed: object) -> Statement:
-    """`draft_statement` and `complete_statement` as one: a refusal leaves no draft."""
+    """Create a draft report and complete it with the entered values in one transaction, so that an error leaves no
+    draft.
+    """
     row = draft_statement(unsaved.incident, kind=unsaved.kind, law=unsaved.law, paper_day=on, actor=actor)
     return complete_statement(row, on=on, actor=actor, **typed | {"lock": row.lock})  # type: ignore[arg-type]
 
@@ -195,7 +200,10 @@ def store_facts(
     item_change: str,
     done_on: date | None,
 ) -> Statement:
-    """In the transaction that saved `texts` into the draft: the case takes what it lacks, and the draft its wording."""
+    """Store on the incident the facts that it lacks from the draft's `texts`, and regenerate those sections from it.
+
+    Call this in the transaction that saved `texts` into the draft.
+    """
     incident = row.incident = Incident.objects.select_for_update().get(pk=row.incident_id)
     left_open = set(row.sections.exclude(follow_up_on=None).values_list("key", flat=True))
     facts = {key: text for key, text in typed_facts(row, texts, secondary_damage).items() if key not in left_open}
@@ -230,7 +238,7 @@ def store_facts(
 
 
 def redraft(report: Statement, keys: Sequence[str], actor: Actor) -> None:
-    """Print from the incident what was typed into these sections."""
+    """Replace the text of the report's sections in `keys` with text generated from the incident, and save them."""
     now = {section.key: section.text for section in drafted_now(report)} if keys else {}
     for section in report.sections.filter(is_removed=False, key__in=keys):
         section.text = section.drafted = now[section.key]
@@ -238,13 +246,16 @@ def redraft(report: Statement, keys: Sequence[str], actor: Actor) -> None:
 
 
 def measure_lines(text: str) -> list[str]:
-    """Without typed bullets and numbers: the layout adds its own."""
+    """Split entered text into one line per measure, removing bullets and numbers because the layout adds its own."""
     lines = filter(None, map(str.strip, text.splitlines()))
     return [re.sub(r"^(・|[（(]\d+[）)])\s*", "", line) for line in lines]
 
 
 def unlisted_measures(sections: Iterable[StatementSection]) -> list[str]:
-    """Lines typed among a report's measures that its incident does not hold. Only a person can tell a rewording."""
+    """Return the lines entered in the sections on preventive measures that match none of the incident's measures.
+
+    Only a person can tell whether such a line is a new measure or a rewording.
+    """
     found = []
     for row in sections:
         if row.is_removed or row.follow_up_on or row.key != "measures":

@@ -1,4 +1,7 @@
-"""本人への通知の鍵: a notice may name the people whom it tells, so it is encrypted under a key of its incident."""
+"""The encryption keys of notices to affected persons (本人への通知).
+
+A notice may name its recipients, so it is encrypted with a key that belongs to its incident.
+"""
 
 from datetime import date
 
@@ -15,10 +18,13 @@ from nerima_core.history.write_context import Actor
 
 
 def give_key(statement: Statement) -> None:
-    """A notice without a key gets that of its incident, to be saved with it. Raises DomainError."""
+    """Assign the incident's encryption key to a notice that has none, creating the key if needed.
+
+    The notice is not saved. Raises DomainError if the incident's documents were already disposed of.
+    """
     if statement.kind != StatementKind.NOTICE or statement.key_id is not None:
         return
-    if disposed_incidents().filter(document=statement.incident_id).exists():  # it would never be destroyed
+    if disposed_incidents().filter(document=statement.incident_id).exists():  # a new key would never be destroyed
         raise DomainError(
             "この事故の書類は廃棄済みのため、本人への通知は作成できません。"
             "通知が必要な場合は、新しい事故として報告してください。"
@@ -27,9 +33,12 @@ def give_key(statement: Statement) -> None:
 
 
 def erase(incident: int, on: date, actor: Actor) -> int:
-    """Destroy the key and the PDFs under it; how many rows' texts became unreadable."""
+    """Destroy the incident's encryption keys and the PDFs encrypted with them.
+
+    Return how many rows became unreadable.
+    """
     Incident.objects.select_for_update().get(pk=incident)
-    for key in _keys(incident):  # two, where the first two notices were drafted in one moment
+    for key in _keys(incident):  # there are two if the first two notices were drafted concurrently
         issued_pdfs.discard_under(key, action="decide_disposal", actor=actor, at=timezone.now())
         key.erase(timezone.now())
     sections = StatementSection.objects.filter(statement__incident=incident).exclude(sealed="")
@@ -37,13 +46,17 @@ def erase(incident: int, on: date, actor: Actor) -> int:
 
 
 def sealed_files(incident: int) -> QuerySet[StoredFile]:
-    """The PDFs that `erase` is going to destroy."""
+    """Return the incident's encrypted notice PDFs, which `erase` will destroy."""
     notices = Statement.objects.filter(incident=incident, key__isnull=False)
     return StoredFile.objects.filter(pk__in=notices.values("file"), discarded_at=None)
 
 
 def remains(incident: int) -> str:
-    """For the 廃棄の記録: the notices that were written before they were encrypted."""
+    """Return a sentence for the disposal record (廃棄の記録) on the notices stored unencrypted, or "" if there are
+    none.
+
+    These were written before notices were encrypted, so their text remains after disposal.
+    """
     in_clear = Q(pk__in=Statement.history.filter(incident=incident, sealed="").values("id"))
     count = Statement.objects.filter(in_clear, kind=StatementKind.NOTICE).count()
     return f"暗号化せずに保存した本人への通知{count}件の文面は、データベースと履歴に残る" if count else ""

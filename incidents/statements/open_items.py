@@ -1,4 +1,6 @@
-"""The fields by which a 確報 leaves items open: a tick for each, and the day by which they are to be answered."""
+"""The form fields that mark a final report's (確報) items as still unknown: a checkbox for each, and a
+follow-up date.
+"""
 
 from collections.abc import Iterable
 from datetime import date
@@ -16,10 +18,14 @@ DAY = "follow_up_on"
 
 
 class OpenItemsForm(TwoColumnForm):
-    """The base of a paper's forms."""
+    """A base form for an incident's documents, which lets a final report (確報) mark items as still unknown."""
 
     def ask_open_items(self, kind: str, sections: Iterable[StatementSection]) -> None:
-        """Each tick follows the field of its item, where the form has one."""
+        """Add a "still unknown" checkbox for each eligible section of a final report, and a field for the follow-up
+        date.
+
+        Each checkbox follows its item's text field, if the form has one.
+        """
         rows = [row for row in sections if row.key in OPEN_KEYS and kind == StatementKind.FINAL]
         order = list(self.fields)
         for row in rows:
@@ -35,13 +41,13 @@ class OpenItemsForm(TwoColumnForm):
             self.order_fields(order)
 
     def follow_ups(self) -> dict[str, date | None]:
-        """By key of section."""
+        """Return a dict from section key to the follow-up date if the item is marked as unknown, else to None."""
         ticks = [name for name in self.fields if name.startswith("open_")]
         given = self.cleaned_data
         return {name.removeprefix("open_"): given.get(DAY) if given.get(name) else None for name in ticks}
 
     def clean(self) -> dict[str, Any]:
-        """Ticks and a day come together."""
+        """Require a follow-up date, today or later, if any item is marked as unknown. Reject a new date if none is."""
         given = self.cleaned_data
         is_ticked = any(value for name, value in given.items() if name.startswith("open_"))
         if is_ticked and DAY in given and (given[DAY] or date.min) < timezone.localdate():

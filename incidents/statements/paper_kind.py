@@ -1,4 +1,4 @@
-"""An incident's papers as outgoing papers: what `dispatches` asks, and what their sending means for the case."""
+"""The `PaperKind` that connects an incident's documents to `dispatches`, and updates the incident when one is sent."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from copy import copy
@@ -35,7 +35,7 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization.municipality import organ_name
 
 _COMMISSION = {"audience": Audience.STATE, "name": COMMISSION, "means": Means.FORM, "is_commission": True}
-# Whom a kind of paper tells, as values of a Telling.
+# For each kind of document, the `Telling` field values that record who receives it.
 RECIPIENTS: Mapping[str, dict[str, Any]] = {
     StatementKind.PROMPT: {**_COMMISSION, "report_kind": ReportKind.PROMPT},
     StatementKind.FINAL: {**_COMMISSION, "report_kind": ReportKind.FINAL},
@@ -51,7 +51,10 @@ CANCELLED = "事故取消済"
 
 @request_cached
 def stored_statement(key: int) -> Statement:
-    """A page that has read the paper already says so with `request_cache.remember`."""
+    """Return the statement with this ID, cached for the request.
+
+    A page that has already loaded it can fill the cache with `request_cache.remember`.
+    """
     return Statement.objects.get(pk=key)
 
 
@@ -103,7 +106,7 @@ class Statements(PaperKind):
         services.set_day(row, day)
 
     def dated_page(self, row: Statement, options: Options) -> str:
-        """A press release repeats its date in a section."""
+        """Render the document with its current date, also in the section where a press release repeats that date."""
         sections = [copy(section) for section in row.sections.all()]
         for section in sections:
             if section.key == ANNOUNCED and section.text == section.drafted:
@@ -137,7 +140,11 @@ class Statements(PaperKind):
         return layout_omissions.layout_use(row) if row.law else drafts.layout_use(row)
 
     def may_go_first(self, row: Any) -> bool:
-        """A 確報 that has left can only be approved afterwards."""
+        """Return whether the document may be issued before its approval (決裁).
+
+        A prompt report (速報) may, and so may a final report (確報) that was already sent, which can only be approved
+        afterwards.
+        """
         return bool(row.kind == StatementKind.PROMPT or (row.kind == StatementKind.FINAL and is_left_report(row)))
 
     def ways_of(self, row: Any) -> Sequence[str]:
@@ -181,7 +188,10 @@ class Statements(PaperKind):
         return dict.fromkeys(cancelled.values_list("pk", flat=True), CANCELLED)
 
     def orphans(self, written: Sequence[Any] | None) -> list[int]:
-        """A further report to the Commission stays: it becomes the withdrawal of the one that has left."""
+        """Return the IDs of the drafts that are obsolete because their incident was cancelled.
+
+        A draft report that follows one already sent to the Commission is kept, because it becomes the withdrawal.
+        """
         drafts = Statement.objects.filter(status=PaperStatus.DRAFT, incident__status=IncidentStatus.CANCELLED)
         if written is not None:
             drafts = drafts.filter(incident__in=[one for one in written if one.status == IncidentStatus.CANCELLED])
@@ -193,24 +203,31 @@ class Statements(PaperKind):
 
 
 def _note_first_report(incident: Any, before: date | None, actor: Actor) -> None:
-    """区の外へ報告した日: when the first report was sent, unless a person has entered an earlier day."""
+    """Set the incident's external report date (区の外へ報告した日) to the day its first report was sent.
+
+    An earlier date that a user entered is kept.
+    """
     sent = incident.statements.sent().with_dispatch().filter(kind__in=LEAK_REPORTS)
     first, noted = sent.aggregate(day=Min("sending_day"))["day"], incident.reported_on.start
     if first == noted or (noted is not None and noted != before and noted < (first or date.max)):
         return
-    incident.check_lock(incident.lock)  # whoever has the case open sees that it changed
+    incident.check_lock(incident.lock)  # bump the lock, so that anyone editing the incident sees the change
     incident.store_as(actor, action="record_sending", reported_on=PartialDate.of(first) if first else BLANK)
 
 
 def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> None:
-    """Its line among 報告・通知先 has the day and way of its sending, and goes with it."""
+    """Create or update the document's row among the notified parties (報告・通知先), with the date and means of
+    sending.
+
+    The row is removed if the sending no longer counts.
+    """
     telling: Any = Telling.objects.in_use().filter(pk=dispatch.options.get("telling") or 0).first()
     if (day := dispatch.counts_from) is None:
         if telling is not None:
             telling.is_removed = True
             telling.save_as(actor, action="remove_telling", reason="書類の送付の取消し")
         return
-    note = f"{row.kind_name}　{dispatch.number}".strip()  # in clear, so without a notice's number
+    note = f"{row.kind_name}　{dispatch.number}".strip()  # stored unencrypted, so it omits a notice's number
     given = {"incident_id": row.incident_id, "persons": dispatch.options.get("persons"), "note": note}
     if (reach := (row.coverage or {}).get("reach")) in WRITTEN_TO_BEFORE:
         given["name"] = Reach(reach).label
@@ -218,7 +235,8 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
     means = dispatch.way or telling.means
     is_same_day = telling.pk and telling.told_on.start == day == telling.told_on.end
     if not is_same_day or means != telling.means:
-        told_on = telling.told_on if is_same_day else PartialDate.of(day)  # another spelling would count as a change
+        # another spelling of the same date would count as a change
+        told_on = telling.told_on if is_same_day else PartialDate.of(day)
         telling.store_as(actor, action="edit_telling" if telling.pk else "edit_tellings", told_on=told_on, means=means)
     if dispatch.options.get("telling") != telling.pk:
         dispatch.options = {**dispatch.options, "telling": telling.pk}

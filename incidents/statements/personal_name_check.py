@@ -1,4 +1,7 @@
-"""The check for names when a paper is issued. A confirmed account was checked already, so only the rest is read."""
+"""Checks an incident document for personal names when it is issued.
+
+A confirmed public explanation has already been checked, so the words cleared there are not flagged again.
+"""
 
 from collections.abc import Sequence
 
@@ -21,7 +24,7 @@ class LooksLikeName(DomainError):
 
 
 def doubtful_words(paper: Statement) -> list[str]:
-    """Return the words that may be names, which the office must confirm to be none."""
+    """Return the document's words that may be names. The office must confirm that they are not."""
     places = _places(paper)
     cleared = _cleared(paper)
     likely = [name for _place, text in places for name in find_names(text)] if paper.account_version_id else []
@@ -30,7 +33,10 @@ def doubtful_words(paper: Statement) -> list[str]:
 
 
 def require_no_names(paper: Statement, *, names_checked: bool) -> None:
-    """Raise NamesStaff, or LooksLikeName unless the doubtful words were checked."""
+    """Check the document for names. Raises NamesStaff if it names a staff member.
+
+    Raises LooksLikeName if it has words that may be names and `names_checked` is false.
+    """
     doubtful = doubtful_words(paper)
     require_no_staff_names(_places(paper), [*_cleared(paper), *doubtful])
     if doubtful and not names_checked:
@@ -42,7 +48,11 @@ def _cleared(paper: Statement) -> list[str]:
 
 
 def _places(paper: Statement) -> list[tuple[str, str]]:
-    """The head who signs is named, and the Commission asks for the name of its contact."""
+    """Return the document's texts to check for names, as (location label, text) pairs.
+
+    A statutory report's signer and contact section are skipped: the signing head is named, and the Commission requires
+    a contact's name.
+    """
     if not paper.law:
         return added_texts(paper)
     is_signed = has_letterhead(paper) and paper.issuer == form_items.signer(paper)

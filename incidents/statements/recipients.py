@@ -1,4 +1,4 @@
-"""To which persons a 本人通知 goes, and to how many."""
+"""Works out which group of affected persons a notice (本人通知) goes to, and how many they are."""
 
 from django.core.exceptions import ValidationError
 from django.utils import timezone
@@ -17,42 +17,50 @@ from nerima_core.dispatches.services.locks import dispatch_for_draft
 
 
 def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
-    """The groups, which of them is offered (none for a correction), and its number while the count is exact."""
+    """Return the groups of affected persons, the group to suggest for this notice, and that group's size.
+
+    The size is None unless the count of persons is exact. A corrected notice gets no suggested group, and the size of
+    the notice that it replaces.
+    """
     groups = duties_of(statement.incident, timezone.localdate()).notice.groups
     counted = total_persons(quantities_of(statement.incident))
     sizes = {Reach.OWED: groups.owed, Reach.RETURNED: groups.returned, Reach.TOLD: groups.told}
     reach, number = next(((reach, number) for reach, number in sizes.items() if number), (Reach.OWED, groups.excused))
-    # While the count is open-ended, only a letter to all who are owed one meets the duty.
+    # While the count is only a lower bound, the duty is met only by a notice to everyone who still requires one.
     if groups.owed and groups.owed == groups.owed_again and counted and counted.certainty != Certainty.AT_LEAST:
         reach = Reach.ADDED
     if reach == Reach.TOLD:
         number = sequel_size(statement.incident, groups)
-    if replaced := _replaced(statement):  # it goes to those who had the paper
+    if replaced := _replaced(statement):  # a correction goes to the original's recipients
         return groups, "", replaced.options.get("persons")
     return groups, reach, number if counted and counted.certainty == Certainty.EXACT else None
 
 
 def sequel_size(incident: Incident, groups: Groups) -> int:
-    """Count the notified persons to whom a further letter is news; all of them where a notice was not counted."""
+    """Count the notified persons who should get a follow-up notice; all of them if an earlier notice has no count."""
     log = logs_of((incident.pk,))[incident.pk]
     sizes = [size for _, size in sequel_readers(log, incident)]
-    # While an addition is owed, nobody knows which notice those who left the count have had.
+    # While notice of added items is outstanding, it is unknown which notice the persons dropped from the count
+    # received.
     most = groups.told if groups.owed_again else groups.told + groups.dropped
     return min(sum(sizes), most) if sizes and all(sizes) else most
 
 
 def addressed_by(notice: Statement, recipients: int | None, reach: str) -> dict[str, object]:
-    """Return its `coverage`: the group, and the number unless it goes to all."""
+    """Return the notice's `coverage` value: the recipient group and their number, which is None if it goes to all."""
     counted = persons_of(notice.incident.quantities.filter(is_removed=False))
     reach = _checked_reach(notice, reach, recipients)
-    least = counted.least or counted.most if counted else None  # an upper bound has no least
+    least = counted.least or counted.most if counted else None  # an upper bound has no minimum
     # Only the correction of an earlier release's notice has no group.
     is_for_all = not reach and least and recipients and recipients >= least
     return {"reach": reach, "recipients": None if is_for_all else recipients or None}
 
 
 def _checked_reach(statement: Statement, reach: str, persons: int | None) -> str:
-    """What a notice is issued with. Raises ValidationError without a group, or for more persons than it has."""
+    """Return the validated recipient group of a notice. A correction derives its group from the notice it replaces.
+
+    Raises ValidationError if no group was chosen, or if `persons` exceeds the group's size.
+    """
     if replaced := _replaced(statement):
         reach = (Statement.objects.get(pk=replaced.row).coverage or {}).get("reach", "")
         return Reach.TOLD if reach and replaced.sent_on else reach

@@ -1,7 +1,7 @@
-"""Finds the contacts that say that a 速報 or 確報 was made, while no paper here stands for it.
+"""Finds logged contacts that mention a prompt (速報) or final (確報) report for which no document is stored.
 
-Such a contact settles nothing. It leads the office to `backdated_drafts.begin_left_report`, and becomes that report's
-line.
+Such a contact does not fulfil the duty to report. It leads the office to `backdated_drafts.begin_left_report`, and then
+becomes that report's entry in the contact log.
 """
 
 from datetime import date
@@ -26,7 +26,7 @@ KINDS: dict[str, StatementKind] = {ReportKind.PROMPT: StatementKind.PROMPT, Repo
 
 
 def report_contacts() -> QuerySet[Telling]:
-    """Return the contacts that name a report, without the lines that the sending of a paper has written."""
+    """Return the contacts that mention a prompt or final report, except those logged by sending a document."""
     dispatches = Dispatch.objects.filter(kind=Statement.PAPER_KIND, case=OuterRef("incident"))
     owners = dispatches.alias(line=Cast(KT("options__telling"), IntegerField())).filter(line=OuterRef("pk"))
     found: QuerySet[Telling] = Telling.objects.in_use().filter(~Exists(owners), report_kind__in=KINDS)
@@ -34,14 +34,20 @@ def report_contacts() -> QuerySet[Telling]:
 
 
 def interim_report_lines(incident: Incident) -> set[int]:
-    """Return the keys of the lines that the sending of a 続報 has written. They are stored as those of a 速報."""
+    """Return the primary keys of the contacts logged by sending an interim report (続報).
+
+    These contacts are stored like those of a prompt report (速報).
+    """
     options = Dispatch.objects.filter(kind=Statement.PAPER_KIND, row=OuterRef("pk")).values("options")[:1]
     reports = incident.statements.filter(kind=StatementKind.PROMPT).annotate(options=Subquery(options))
     return {(vars(row)["options"] or {}).get("telling", 0) for row in reports if row.is_interim_report}
 
 
 def owed_laws_of(incident: Incident, duties: Duties, kind: str) -> list[str]:
-    """Return the laws under which a report of this kind is owed. A 確報 does for a 速報 too."""
+    """Return the laws under which a report of this kind is outstanding.
+
+    A final report (確報) also fulfils the duty to make a prompt report (速報).
+    """
     owed: list[tuple[str, str]] = [(deadline.kind, deadline.law) for deadline in duties.running]
     owed += [(follow_up.kind, follow_up.law) for follow_up in duties.follow_ups]
     owed += [(update.kind, update.law) for update in paper_updates(incident, duties) if update.law and update.is_task]
@@ -51,12 +57,16 @@ def owed_laws_of(incident: Incident, duties: Duties, kind: str) -> list[str]:
 
 
 def _covers(paper: Statement, contact: Telling) -> bool:
-    """A contact is no news once a report of its kind has left on its day or later."""
+    """Return whether the report was sent on or after the contact's date, and so accounts for the contact."""
     return paper.left_on is not None and paper.left_on >= (contact.told_on.start or date.min)
 
 
 def contact_for(report: Statement, day: date, *, is_left: bool = False) -> Telling | None:
-    """Return the contact that stands for this sending. Entering a report that `is_left` may correct its day."""
+    """Return the logged contact that corresponds to sending the report on `day`, or None.
+
+    `is_left` means that the report was sent before it was entered. The date may then differ, if only one contact is
+    unaccounted for.
+    """
     names = [name for name, kind in KINDS.items() if kind == report.kind]
     contacts = list(report_contacts().filter(incident=report.incident_id, report_kind__in=names))
     for contact in contacts:
@@ -70,14 +80,14 @@ def contact_for(report: Statement, day: date, *, is_left: bool = False) -> Telli
 
 
 def is_left_report(report: Statement) -> bool:
-    """Return whether the office has said that it went out before it was entered here."""
+    """Return whether the office has marked the report as sent before it was entered in this system."""
     if report.status == PaperStatus.DRAFT:
         return has_left(report, dispatch_for_draft(kinds.get(report.PAPER_KIND), report))
     return any(has_left(report, dispatch) for dispatch in Dispatch.objects.of(report.PAPER_KIND, report.pk))
 
 
 def departure_options(report: Statement, particulars: IssueDetails) -> dict[str, object]:
-    """Return what the Dispatch of a report that is entered as having left keeps beyond its issue."""
+    """Return the Dispatch options for a leak report entered as already sent: its sending date and matching contact."""
     day = particulars.sent_on
     if report.kind not in LEAK_REPORTS or day is None:
         return {}

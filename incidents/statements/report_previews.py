@@ -1,4 +1,4 @@
-"""A report as it would be saved with what its form holds. Nothing here is stored."""
+"""Builds a preview of an incident report from its form's input, without saving anything."""
 
 from collections.abc import Mapping
 from copy import copy
@@ -20,7 +20,10 @@ from incidents.timeline.printed_rows import Entry, in_order
 
 
 def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement, list[StatementSection]]:
-    """Return unsaved copies of the report and its sections, as `complete_statement` would leave them with `typed`."""
+    """Return unsaved copies of the report and its sections with the form input `typed` applied.
+
+    The result matches what `complete_statement` would save.
+    """
     texts = typed.get("texts", {})
     damage = typed.get("secondary_damage", "")
     days = typed.get("follow_ups", {})
@@ -47,7 +50,7 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
 
 
 def _with_rows(facts: Facts, told: Mapping[str, str], typed: Mapping[str, Any]) -> Facts:
-    """Add the typed lines of the timeline, measures and counts."""
+    """Return the facts with the timeline entries, measures and counts from the form input added."""
     lines = [*typed.get("events", ()), *event_lines(told.get("events", ""), facts.incident)]
     days = {"due_on": typed.get("measures_due_on"), "done_on": typed.get("measures_done_on")}
     measures = [Measure(text=line, **days) for line in measure_lines(told.get("measures", ""))]

@@ -1,4 +1,4 @@
-"""New facts in a text that a person may have edited."""
+"""Merges updated facts into generated text that a user may have edited."""
 
 from difflib import SequenceMatcher
 
@@ -15,7 +15,7 @@ _DEPARTMENTS_WORDS = (
 
 
 def as_last_reworded(report: Statement, sections: list[StatementSection]) -> list[StatementSection]:
-    """Give a new report the office's edits of the last one, so that a name that was taken out stays out."""
+    """Apply the office's edits of the previous report to a new report's sections, so that a removed name stays out."""
     earlier = {row.key: row for row in last_reported(report) if row.key in _DEPARTMENTS_WORDS}
     for section in sections:
         last = earlier.get(section.key)
@@ -25,16 +25,21 @@ def as_last_reworded(report: Statement, sections: list[StatementSection]) -> lis
 
 
 def refreshed(section: StatementSection, now: str) -> str:
-    """Return its text with the present facts. 「なし」, 「不明」 or a choice gives way to a fact that is known now."""
+    """Return the section's text, updated with the newly generated text `now`.
+
+    A placeholder such as 「なし」 (none), 「不明」 (unknown) or a preset choice is replaced entirely. Other edits are
+    merged.
+    """
     is_chosen = any(section.text in texts for texts in (PUBLICATIONS, *REPORT_TYPES.values()))
     is_stopgap = is_chosen or section.follow_up_on or not (states_a_fact(section.text) or has_blank(section.text))
     return now if is_stopgap else merged(section.drafted, section.text, now)
 
 
 def merged(drafted: str, typed: str, now: str) -> str:
-    """`typed` with each line in which `now` differs from `drafted` exchanged.
+    """Apply the line changes between the generated texts `drafted` and `now` to the user's text `typed`.
 
-    Where the person has rewritten such a line, their words stay, above a blank that keeps the paper from going out.
+    If the user has rewritten a changed line, their text is kept and a conflict marker is appended, which blocks
+    issuing.
     """
     if typed in (drafted, now) or not typed.strip():
         return now

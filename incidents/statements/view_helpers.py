@@ -1,4 +1,4 @@
-"""What the pages about one paper share: finding it, and a form that stands beside its preview."""
+"""Shared by the views of one incident document: its lookup, and a base view for editing it beside a preview."""
 
 from functools import cached_property
 from typing import Any, cast
@@ -41,7 +41,7 @@ def find_statement(request: HttpRequest, action: str, pk: int, number: int) -> S
 
 
 class StatementView(ServiceView):
-    """About the statement of the URL; the permission is asked about its case."""
+    """A base view for the incident document named in the URL. Permission is checked against its incident."""
 
     list_page = LIST_PAGE
 
@@ -54,17 +54,20 @@ class StatementView(ServiceView):
 
 
 class DraftEditor[Form: BaseForm](StatementView, ServiceFormView):
-    """A POST with `preview` saves nothing. The template extends incidents/draft_editor.html."""
+    """A base view for editing a draft beside its preview.
+
+    A POST with `preview` saves nothing. The template extends incidents/draft_editor.html.
+    """
 
     def preview(self, form: Form) -> str:
-        """Return the sheet with what the form holds, which may have errors."""
+        """Return the document's HTML rendered with the form's current input, which may be invalid."""
         raise NotImplementedError
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "preview" not in request.POST:
             return super().post(request, *args, **kwargs)
         context = self.get_context_data()
-        context["form"].errors.clear()  # what is not typed yet is no error
+        context["form"].errors.clear()  # a preview tolerates incomplete input
         return render(request, self.template_name, context)
 
     def get_form(self, form_class: type[BaseForm] | None = None) -> Form:
@@ -73,7 +76,10 @@ class DraftEditor[Form: BaseForm](StatementView, ServiceFormView):
         return form
 
     def refuse_past_day(self, form: Form) -> None:
-        """A past date would give way to the day of issue unnoticed."""
+        """Add a form error if the document's date was changed to a past day.
+
+        Issuing would silently replace such a date with the day of issue.
+        """
         day = form.is_valid() and form.cleaned_data.get("paper_day")
         if day and day < self.today and day != self.object.paper_day:
             form.add_error("paper_day", _PAST_DAY)
@@ -91,7 +97,11 @@ class DraftEditor[Form: BaseForm](StatementView, ServiceFormView):
         return {"statement": self.object, "fragment": self.preview(form), "standing": self.standing}
 
     def url_after_writing(self, draft: Statement) -> str:
-        """Return the form again while something is missing, the case after a request, and else the page of issue."""
+        """Return the URL to redirect to after saving the draft.
+
+        This is the form while parts are missing, the incident after approval was requested (except for a prompt
+        report), and otherwise the issue page.
+        """
         missing = missing_parts(draft)
         if SUBMIT in self.request.POST and not missing and draft.kind != StatementKind.PROMPT:
             return str(draft.incident.get_absolute_url())

@@ -1,4 +1,4 @@
-"""At the upgrade, lets the drafts of an earlier release stand although the default wording has changed."""
+"""An upgrade step that keeps an earlier release's drafts valid although the default wording has changed."""
 
 from datetime import datetime
 
@@ -22,10 +22,10 @@ from nerima_core.history.write_context import SYSTEM
 
 @transaction.atomic
 def adopt_wording() -> None:
-    """Make today's draft the baseline of each section whose facts have not changed.
+    """Set the currently generated text as the baseline of each older draft's sections whose facts are unchanged.
 
-    A draft that somebody may have approved or sent keeps its text. Any other report takes today's wording,
-    and any other outward paper is to be made anew from an account.
+    A draft that may have been approved or sent keeps its text. Any other report takes the current wording. Any other
+    external document has to be drafted again from a public explanation.
     """
     drafts = Statement.objects.filter(status=PaperStatus.DRAFT, wording_edition__lt=WORDING_EDITION)
     for draft in drafts.filter(key__erased_at=None):
@@ -35,7 +35,7 @@ def adopt_wording() -> None:
             sections = behind_the_facts(draft) if draft.law and _has_same_facts(draft) else []
             if not draft.law and keeps_text and (dispatch.approval in SUBMITTED or _has_same_facts(draft)):
                 note_facts(draft.PAPER_KIND, draft, actor=SYSTEM, action="refresh_dispatch")
-        except DomainError:  # it has no layout, which its own page says
+        except DomainError:  # the draft has no layout; its own page reports that
             sections = []
         for section in sections:
             now = vars(section)["now"]
@@ -57,14 +57,15 @@ def _has_same_facts(draft: Statement) -> bool:
     measures = Measure.history.filter(**since).exclude(action="report_measure")
     written = [measures] if draft.kind == StatementKind.NOTICE else [measures, TimelineEvent.history.filter(**since)]
     if draft.law:
-        written.append(Telling.history.filter(**since).exclude(history_user_id=None))  # the conversion has no user
+        # rows converted by an upgrade have no user
+        written.append(Telling.history.filter(**since).exclude(history_user_id=None))
     if any(rows.exists() for rows in written):
         return False
     return all(facts_at(incident, moment) == facts_at(incident, None) for incident in incidents)
 
 
 def _last_compared(draft: Statement) -> datetime | None:
-    """Return when it last took the facts, or was found to have them on its way to the approver."""
+    """Return when the draft was last generated from the facts or checked against them on submission, or None."""
     taken = StatementSection.history.filter(statement=draft, action__in=("draft_statement", "redraft_section"))
     submitted = Dispatch.history.filter(kind=Statement.PAPER_KIND, row=draft.pk).exclude(digest="")
     moments = [*taken.values_list("history_date", flat=True), *submitted.values_list("history_date", flat=True)]

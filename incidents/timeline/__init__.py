@@ -1,4 +1,4 @@
-"""経緯: an incident's timeline, as it is typed, ordered and printed.
+"""An incident's timeline (経緯): entering, ordering and printing it.
 
 Start at `services.py`.
 """

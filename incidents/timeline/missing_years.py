@@ -1,4 +1,4 @@
-"""Gives a day that was typed without a year the year that puts it nearest to its incident."""
+"""Infers the year of a date that was entered without one, choosing the year nearest to the incident."""
 
 import re
 from contextlib import suppress
@@ -9,12 +9,15 @@ from nerima_core.common.wareki.parser import squeeze
 
 _MONTH_FIRST = re.compile(r"\d{1,2}月")
 _WEEKDAY = re.compile(r"\(.+\)")
-# In an incident of years ago, a day that lies a little before the line above is not meant for the year after.
+# In an old incident, a date slightly before the previous entry's must not be moved to the following year.
 _LONGEST_GAP = timedelta(days=275)
 
 
 def parse_near(text: str, after: PartialDate, since: PartialDate, today: date) -> PartialDate:
-    """Read a date below the line of the day `after`, in an incident that occurred on `since`. Raises DateTextError."""
+    """Parse a timeline entry's date, inferring a missing year. Raises DateTextError.
+
+    `after` is the previous entry's date, and `since` is the date on which the incident occurred.
+    """
     above = after.start
     if above is None or not _MONTH_FIRST.match(squeeze(text)):
         return parse(text, after=above)
@@ -31,5 +34,5 @@ def parse_near(text: str, after: PartialDate, since: PartialDate, today: date) -
 
 
 def _distance(day: PartialDate, first: date, last: date) -> int:
-    """Return by how many days it lies outside that period."""
+    """Return how many days `day` lies outside the period from `first` to `last`; 0 if it is inside."""
     return max(((day.start or last) - last).days, (first - (day.end or first)).days, 0)

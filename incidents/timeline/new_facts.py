@@ -38,7 +38,10 @@ class SendNewFactsView(IncidentFormView):
 
 
 class ReviewForm(TwoColumnLockForm):
-    """What became of the data is entered here, beside the news. A closed incident takes no edit."""
+    """A form on which the office confirms a department's new facts and updates what became of the data.
+
+    The incident's own fields appear only while it is open.
+    """
 
     SECTIONS = (("二次被害", ("secondary_damage", "secondary_damage_note")),)
 

@@ -1,4 +1,6 @@
-"""A department's new facts as a step: the office reads them before any paper, and the department waits."""
+"""The case page step for a department's new facts: the office reviews them before any document while the department
+waits.
+"""
 
 from collections.abc import Collection, Iterator
 
@@ -10,7 +12,10 @@ from nerima_core.web.steps import Button, PendingEvent, Step
 
 
 def new_fact_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
-    """The desk annotates `incident` with `has_new_facts`."""
+    """Yield the step for reviewing a department's new facts, or for awaiting the office, by the actions in `may`.
+
+    The case page annotates `incident` with `has_new_facts`.
+    """
     has_new_facts = getattr(incident, "has_new_facts", False)
     title = "追加の報告の確認"
     if "review_new_facts" in may:

@@ -1,4 +1,4 @@
-"""An incident's form asks which company is meant, where its contract has had several."""
+"""Adds a company field to an incident's form if its outsourcing contract has had several companies."""
 
 from django.core.exceptions import ValidationError
 
@@ -12,7 +12,7 @@ _CONTRACT = "outsourcing"
 
 
 def ask_company(form: IncidentForm, incident: Incident | None = None) -> None:
-    """Add the question behind the contract."""
+    """Add a required company field after the contract field, if the selected contract has had several companies."""
     periods = periods_of(_contract_key(form, incident))
     if len(periods) < 2:
         return
@@ -29,5 +29,5 @@ def _contract_key(form: IncidentForm, incident: Incident | None) -> int | None:
     try:
         contract = form.fields[_CONTRACT].clean(form.data.get(_CONTRACT, ""))
     except ValidationError:
-        return None  # the field reports it
+        return None  # the field reports the error itself
     return contract.pk if contract else None

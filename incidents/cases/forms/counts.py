@@ -1,4 +1,6 @@
-"""The fields of 件数・人数: the persons as a number, and further rows for a breakdown and other units."""
+"""Form fields for an incident's counts (件数・人数): the number of persons, plus extra rows for breakdowns and other
+units.
+"""
 
 import re
 import unicodedata
@@ -16,16 +18,16 @@ from incidents.models import Certainty, Counted, Quantity
 from incidents.models.quantities import PERSONS, person_rows, split_breakdown, total_persons
 from nerima_core.web.forms import TwoColumnForm
 
-SPARE_ROWS = 6  # that 「…を追加」 can give without a script
+SPARE_ROWS = 6  # blank rows that the add button can reveal without JavaScript
 _MOST_ROWS = 100
 _COLUMNS = ("kind", "what", "value", "unit", "certainty")
-# A further row prints as it is typed, so it has no qualifier until one is chosen.
+# An extra row is printed as entered, so it has no qualifier (such as "about") unless one is chosen.
 _QUALIFIERS = [("", "（なし）"), *(choice for choice in Certainty.choices if choice[0] != Certainty.EXACT)]
 _ROW_FIELD = re.compile(r"count_([0-9]{1,3})_(?:kind|what|value|unit|certainty)")
 
 
 class RowKind(models.TextChoices):
-    """What a further row counts."""
+    """What an extra count row represents: a breakdown of persons, another unit, a gross count or the number handled."""
 
     BREAKDOWN = "breakdown", "人数の内訳"
     OTHER_UNIT = "other", "ほかの単位"
@@ -34,7 +36,7 @@ class RowKind(models.TextChoices):
 
 
 class CountField(forms.IntegerField):
-    """A positive number, in either width and with or without the commas of thousands."""
+    """An optional positive integer field that accepts full-width digits and thousands separators."""
 
     def __init__(self, label: str, **options: Any) -> None:
         widget = forms.TextInput(attrs={"inputmode": "numeric"})
@@ -64,7 +66,7 @@ class CountField(forms.IntegerField):
 
 @dataclass(frozen=True)
 class CountRow:
-    """The fields of one further row."""
+    """The bound fields of one extra row in the form for an incident's counts."""
 
     number: int
     fields: list[BoundField]
@@ -83,16 +85,17 @@ class CountRow:
 
 
 class CountForm(TwoColumnForm):
-    """After `ask_counts`, `cleaned_data` has the affected figures as "quantities" and the handled ones as "handled".
+    """A form with fields for an incident's counts, which `ask_counts` adds.
 
-    The field `persons` draws all the others.
+    `cleaned_data` then has the affected figures as "quantities" and the handled ones as "handled". The template of the
+    `persons` field renders all the other count fields.
     """
 
     count_names: Sequence[str] = ()
     most_count_rows = _MOST_ROWS
 
     def ask_counts(self, stored: Iterable[Quantity] = ()) -> None:
-        """Add the fields, filled in from the incident's present rows."""
+        """Add the count fields to the form, with initial values from the incident's `stored` rows."""
         self.stored_counts = list(stored)
         rows = _initial_rows(self.stored_counts)
         sent = [int(found[1]) for name in self.data if (found := _ROW_FIELD.fullmatch(name))]
@@ -127,7 +130,7 @@ class CountForm(TwoColumnForm):
 
     @property
     def has_new_counts(self) -> bool:
-        """Tell whether a page was sent with other figures than the stored ones."""
+        """Whether the form was submitted with counts that differ from the stored ones."""
         if not self.is_bound:
             return False
         return any(self.fields[name].has_changed(self[name].initial, self[name].data) for name in self.count_names)
@@ -143,7 +146,10 @@ class CountForm(TwoColumnForm):
         return [row for row in self.stored_counts if row.counted == counted]
 
     def _entered_figures(self) -> tuple[list[Figure], list[Figure]]:
-        """Return the affected and the handled figures. Rows that nobody touched stay exactly as they are stored."""
+        """Return the affected figures and the handled figures.
+
+        If no count field changed, return them exactly as stored.
+        """
         if not self.has_new_counts:
             affected = [figures.of(row) for row in self._stored(Counted.AFFECTED)]
             return affected, [figures.of(row) for row in self._stored(Counted.HANDLED)]
@@ -157,7 +163,7 @@ class CountForm(TwoColumnForm):
                 continue
             kind = self.cleaned_data[f"count_{number}_kind"]
             if kind == RowKind.BREAKDOWN:
-                parts.append(figure._replace(is_breakdown=whole is not None))  # without a total they add up to it
+                parts.append(figure._replace(is_breakdown=whole is not None))  # without a total, the parts are summed
             elif kind == RowKind.HANDLED:
                 handled.append(figure)
             else:
@@ -165,7 +171,7 @@ class CountForm(TwoColumnForm):
         return [*filter(None, [whole]), *parts, *others], handled
 
     def _whole(self) -> Figure | None:
-        """Return the total of persons, or None where it was left open or is refused."""
+        """Return the figure for the total number of persons, or None if it was left blank or is invalid."""
         value = self.cleaned_data["persons"]
         certainty = self.cleaned_data["persons_certainty"]
         if value is None and (not certainty or (certainty == Certainty.EXACT and self._has_breakdown())):
@@ -191,7 +197,7 @@ class CountForm(TwoColumnForm):
         return Figure(value, unit, of_what, certainty, is_breakdown=False)
 
     def _row_figure(self, row: str, whole: Figure | None) -> Figure | None:
-        """Return None for an empty row and for a refused one."""
+        """Return the figure entered in one extra count row, or None if the row is empty or invalid."""
         kind, what, value, unit, certainty = (self.cleaned_data[f"{row}_{column}"] for column in _COLUMNS)
         if not (what or value or certainty == Certainty.UNKNOWN):
             return None
@@ -206,7 +212,7 @@ class CountForm(TwoColumnForm):
 
 
 def _row_fault(kind: str, value: int | None, unit: str, whole: Figure | None) -> tuple[str, str] | None:
-    """Return the column that is wrong, and the words that follow its label."""
+    """Return a count row's invalid column and the error text that follows its label, or None if the row is valid."""
     if not kind:
         return "kind", "を選択してください。"
     if not unit:
@@ -251,7 +257,7 @@ def _row_fields(number: int) -> dict[str, forms.Field]:
 
 
 def _has_own_total(stored: Sequence[Quantity]) -> bool:
-    """Tell whether the total was given by itself, and not only as the sum of named groups."""
+    """Return whether the total of persons was entered explicitly, rather than being only the sum of named groups."""
     persons = person_rows(stored)
     _wholes, breakdown = split_breakdown([row for row in stored if row.counted == Counted.AFFECTED])
     return bool(breakdown) or (len(persons) == 1 and not persons[0].of_what)

@@ -1,4 +1,4 @@
-"""The question to whoever corrects a day: whether the lines of the 経緯 that stand on the old day move with it."""
+"""Asks a user who corrects an incident's date whether the timeline (経緯) events on the old date should move too."""
 
 from collections import defaultdict
 from typing import Any
@@ -19,10 +19,17 @@ _NO_DAY = "移す先の日が1つに決まりません。「そのままにす�
 
 
 class MovedDaysForm(TwoColumnForm):
-    """After `ask_moved_days`, `moves` has each old day whose lines move, with the new one."""
+    """A form that asks whether timeline events move along with a corrected date.
+
+    Call `ask_moved_days` to add the questions. After validation, `moves` lists the (old date, new date) pairs to move.
+    """
 
     def ask_moved_days(self, incident: Incident) -> None:
-        """Fields that have the same day share one question, behind the last of them."""
+        """Add a question for each of the incident's dates that has timeline events, on whether they move if it is
+        corrected.
+
+        Date fields with the same value share one question, placed after the last of them.
+        """
         self.moves: list[tuple[PartialDate, PartialDate]] = []
         self._old_days: dict[str, tuple[PartialDate, list[str]]] = {}
         names_by_day = defaultdict(list)

@@ -1,4 +1,4 @@
-"""The part of a department's report that says whether the persons were told."""
+"""The part of a department's incident report that records whether the affected persons were contacted."""
 
 from typing import Any
 
@@ -25,7 +25,11 @@ _MEANS = (Means.PHONE, Means.VISIT, Means.LETTER, Means.MAIL, Means.OTHER)
 
 
 class FirstContactForm(TwoColumnForm):
-    """The stylesheet shows the details only once somebody was told, and `told_by` only beside an outside 発生元."""
+    """A form for whether, how and when the affected persons were first contacted.
+
+    CSS shows the details only if they were contacted, and `told_by` only if the incident originated (発生元) outside
+    the ward.
+    """
 
     persons_told = forms.ChoiceField(label="本人への連絡", choices=_ANSWERS, required=False, widget=AskingSelect)
     told_means = forms.ChoiceField(
@@ -63,7 +67,7 @@ class FirstContactForm(TwoColumnForm):
         given = self.cleaned_data
         makers = possible_makers(given.get("actor", ""))
         if not makers:
-            given["told_by"] = ""  # the page has hidden it
+            given["told_by"] = ""  # the field is hidden on the page
         elif given["told_by"] not in makers:
             names = "、".join(str(MAKERS[kind]) for kind in makers)
             self.add_error("told_by", f"連絡の実施主体（{names}）を選択してください。")
@@ -80,7 +84,10 @@ class FirstContactForm(TwoColumnForm):
             self.add_error("told_persons", f"連絡した人数は、対象の人数（{total.words}）以下にしてください。")
 
     def telling(self) -> dict[str, Any] | None:
-        """Return the values of the telling. Only an explanation counts as the notice that the law may require."""
+        """Return the field values for a `Telling` that records the contact, or None if the persons were not contacted.
+
+        Only an explanation, not a mere apology, counts as the notice that the law may require.
+        """
         given = self.cleaned_data
         if not given["persons_told"]:
             return None

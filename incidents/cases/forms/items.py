@@ -1,4 +1,7 @@
-"""The question to whoever changes an incident's items. Nothing compares the words, so only they can tell."""
+"""Asks a user who edits an incident's personal data items whether any were added or removed.
+
+The application does not parse the text, so only the user can say.
+"""
 
 from typing import Any
 
@@ -11,12 +14,15 @@ ANSWER = "item_change"
 
 
 class ItemsForm(TwoColumnForm):
-    """After `ask_item_change`, the question appears once the stored items were changed."""
+    """A form that requires the kind of change to be stated when an incident's stored data items are edited.
+
+    Call `ask_item_change` to add the question.
+    """
 
     _items_field = ""
 
     def ask_item_change(self, incident: Incident, items_field: str) -> None:
-        """Put the question behind the field that holds the items."""
+        """Add the question on the kind of change after `items_field`, if the incident already has data items."""
         if not incident.data_items or items_field not in self.fields:
             return
         self._items_field = items_field
@@ -36,7 +42,7 @@ class ItemsForm(TwoColumnForm):
         items = self.cleaned_data.get(self._items_field)
         if items is None or not self._changes_items(items):
             return self.cleaned_data
-        if not items:  # whatever was entered next would count as the first items
+        if not items:  # items entered later would count as the first ones, not as a change
             self.add_error(self._items_field, "入力済みの項目は、空欄にできません。正しい項目を入力してください。")
             return self.cleaned_data
         require_answer(self, ANSWER, "個人情報の項目を変更しました。項目を追加しましたか。")

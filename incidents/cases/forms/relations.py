@@ -10,7 +10,7 @@ from incidents.models import Incident
 from nerima_core.web.forms import OptimisticLockForm, textarea_field
 
 _UNLINK = "none"
-# What is true of the event itself. The days of knowing, the persons and the kinds of data are each 実施機関's own.
+# Facts about the event itself. Each organ (実施機関) has its own dates known, persons and kinds of data.
 _SHARED_FACTS = (
     "title", "kind", "occurred_on", "actor", "actor_note", "partner", "summary", "data_items", "channel", "leakage",
     "loss", "damage", "recipient", "is_wrongful", "cause_code", "cause", "cause_certainty",

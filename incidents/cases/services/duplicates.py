@@ -1,4 +1,4 @@
-"""Cancels a second report of one incident, and leads its departments to the report that remains."""
+"""Cancels a duplicate report of an incident, and adds its departments to the report that remains."""
 
 from datetime import date
 
@@ -19,7 +19,10 @@ from nerima_core.organization.models import Role
 
 @transaction.atomic
 def cancel_report(incident: Incident, *, remaining: Incident | None, reason: str, on: date, actor: Actor) -> Incident:
-    """Cancel it as a duplicate of `remaining`, or without that as no incident. Raises ValidationError."""
+    """Cancel the incident as a duplicate of `remaining`, or as not being an incident if `remaining` is None.
+
+    A duplicate's departments are added to `remaining` and notified. Raises ValidationError.
+    """
     if remaining is None:
         return cancel_incident(incident, reason=reason, actor=actor)
     remaining = lock_and_authorize(remaining, actor, "view_incident")

@@ -1,4 +1,4 @@
-"""Counts the changes to an incident's items, by the answer of whoever made them."""
+"""Counts additions to and removals from an incident's personal data items, as stated by the user who edited them."""
 
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -7,7 +7,9 @@ from incidents.models import Incident
 
 
 class ItemChange(models.TextChoices):
-    """What a change to 個人情報の項目 did."""
+    """The kind of change made to an incident's personal data items (個人情報の項目): added, removed or
+    only reworded.
+    """
 
     ADDED = "added", "項目を追加した（入替えを含む）"
     REMOVED = "removed", "追加はなく、項目を除いた"
@@ -15,12 +17,15 @@ class ItemChange(models.TextChoices):
 
 
 def items_differ(before: str, now: str) -> bool:
-    """Tell whether the texts differ in more than the kind of their blanks and line breaks."""
+    """Return whether the two texts differ in more than the kind or amount of whitespace between their words."""
     return before.split() != now.split()
 
 
 def count_item_change(incident: Incident, before: str, answer: str) -> None:
-    """Count the change from the items `before` on the unsaved incident. Raises ValidationError without an answer."""
+    """Increment the incident's counter of item additions or removals according to `answer`, without saving.
+
+    `before` is the previous text of the data items. Raises ValidationError if they changed and there is no answer.
+    """
     if not before.strip() or not items_differ(before, incident.data_items):
         return
     if answer == ItemChange.ADDED:

@@ -1,4 +1,4 @@
-"""Stores what a department's further report has shown, as the office confirms that it has read it."""
+"""Stores the facts from a department's follow-up report when the office confirms that it has read the report."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -15,7 +15,7 @@ from nerima_core.history.write_context import Actor
 def adopt_new_facts(
     incident: Incident, *, values: Mapping[str, object], seen: int, lock: int, on: date, actor: Actor
 ) -> Incident:
-    """`review_new_facts`, and `edit_incident` for the `values` that have changed."""
+    """Mark the department's new facts as reviewed, and save the changed `values` on the incident."""
     incident = review_new_facts(incident, seen=seen, actor=actor)
     if not values:
         return incident

@@ -1,4 +1,4 @@
-"""受付番号: incidents are numbered within the fiscal year of their report."""
+"""Assigns receipt numbers (受付番号) to incidents, counting within the fiscal year of their report."""
 
 from django.db import IntegrityError, transaction
 from django.db.models import Max
@@ -9,7 +9,7 @@ from nerima_core.history.write_context import Actor
 
 
 def save_numbered(incident: Incident, actor: Actor, action: str) -> Incident:
-    """Save the locked `incident`, with the next number if a department reported it and it has none yet."""
+    """Save the locked `incident`, assigning the next receipt number if a department reported it and it has none yet."""
     if incident.receipt_year or incident.filed_on is None:
         return incident.save_as(actor, action=action)
     incident.receipt_year = fiscal_year.of(incident.filed_on)
@@ -20,12 +20,15 @@ def save_numbered(incident: Incident, actor: Actor, action: str) -> Incident:
             with transaction.atomic():
                 return incident.save_as(actor, action=action)
         except IntegrityError:
-            if not of_year.filter(receipt_serial=incident.receipt_serial).exists():  # else another case took it
+            # retry only if another incident took the number
+            if not of_year.filter(receipt_serial=incident.receipt_serial).exists():
                 raise
 
 
 def receipt_number_of(incident: Incident, actor: Actor, action: str) -> str:
-    """The number for a paper. A case that an earlier release accepted gets its number now."""
+    """Return the incident's receipt number for a document, first assigning one if an earlier release
+    left it without.
+    """
     if not incident.receipt_year and incident.filed_on:
         incident = Incident.objects.select_for_update().get(pk=incident.pk)
         if not incident.receipt_year:

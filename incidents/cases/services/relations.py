@@ -1,4 +1,4 @@
-"""Links between an incident and other cases, and what they mean for its day 1."""
+"""Services that link an incident with other cases, and that review the date from which its deadlines count."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -21,7 +21,11 @@ _RECENT = timedelta(days=2 * 366)
 
 
 def linkable_incidents(actor: Actor, on: date) -> QuerySet[Incident]:
-    """Only the office links to a closed incident, since nobody would look at that again."""
+    """Return the incidents that `actor` may link a case to: unfinished ones, and for the office also recent closed
+    ones.
+
+    Only the office links to a closed incident, because nobody would look at that incident again.
+    """
     offered = Q(status__in=[IncidentStatus.REPORTED, IncidentStatus.OPEN])
     if rules.is_granted(actor, "reopen_incident"):
         since = on - _RECENT
@@ -36,7 +40,10 @@ def require_linkable(incident: Incident | None, actor: Actor, on: date) -> None:
 
 @transaction.atomic
 def report_related_incident(first: Incident, *, on: date, actor: Actor, **report: Any) -> Incident:
-    """Report the same event for another 実施機関. `report` is what `report_incident` takes."""
+    """Report the same event as a new, linked incident of another organ (実施機関).
+
+    `report` holds the arguments for `report_incident`.
+    """
     first = lock_and_authorize(first, actor, "report_related_incident")
     if [organ_of(report["department"])] == organs_of(first)[:1]:
         message = "元の事故と同じ実施機関の課です。同じ実施機関の課は、元の事故の編集で「所管」に追加してください。"
@@ -48,7 +55,7 @@ def report_related_incident(first: Incident, *, on: date, actor: Actor, **report
 
 @transaction.atomic
 def link_related_incident(row: Incident, *, incident: Incident | None, lock: int, on: date, actor: Actor) -> Incident:
-    """Link an incident that another 実施機関 has reported already. None removes the link."""
+    """Link `row` to an `incident` that another organ (実施機関) has already reported. None removes the link."""
     row = lock_and_authorize(row, actor, "link_related_incident")
     row.check_lock(lock)
     require_linkable(incident, actor, on)
@@ -65,7 +72,9 @@ def link_related_incident(row: Incident, *, incident: Incident | None, lock: int
 def review_knowing_day(
     incident: Incident, *, day: date | None, adopts: bool, reason: str, lock: int, actor: Actor
 ) -> Incident:
-    """Count the deadlines from the earlier `day` of an origin, or record why the incident was not known then."""
+    """Count the incident's deadlines from a source case's earlier `day` if `adopts`, or else record why it was not
+    known then.
+    """
     incident = lock_and_authorize(incident, actor, "review_knowing_day")
     incident.check_lock(lock)
     earlier = earlier_day(incident)

@@ -1,4 +1,4 @@
-"""Undoing a mistaken acceptance or cancellation of an incident. Its 受付番号 stays with it."""
+"""Services that undo a mistaken acceptance or cancellation of an incident. It keeps its receipt number (受付番号)."""
 
 from django.db import transaction
 
@@ -12,7 +12,10 @@ from nerima_core.organization.locks import lock_and_authorize
 
 @transaction.atomic
 def undo_incident_acceptance(incident: Incident, *, reason: str, actor: Actor) -> Incident:
-    """受付の取消し: the case is its department's again. Raises DomainError, ReasonRequired."""
+    """Undo the incident's acceptance (受付の取消し), returning it to its department.
+
+    Raises DomainError, ReasonRequired.
+    """
     incident = lock_and_authorize(incident, actor, "undo_incident_acceptance")
     if incident.filed_on is None:
         raise DomainError("一覧表から取り込んだ事故には、取り消す受付がありません。")
@@ -31,7 +34,7 @@ def undo_incident_acceptance(incident: Incident, *, reason: str, actor: Actor) -
 
 @transaction.atomic
 def undo_incident_cancellation(incident: Incident, *, reason: str, actor: Actor) -> Incident:
-    """取り消した事故の復元, in the state that it had. Raises DomainError, ReasonRequired."""
+    """Restore a cancelled incident to the status it had before. Raises DomainError, ReasonRequired."""
     incident = lock_and_authorize(incident, actor, "undo_incident_cancellation")
     if disposed_incidents().filter(document=incident.pk).exists():
         raise DomainError("この事故の書類は廃棄済みのため、復元できません。改めて報告してください。")

@@ -1,4 +1,4 @@
-"""事故の終了: it names what stays open."""
+"""The page that closes an incident (事故の終了) and lists the commitments that remain open."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""What the list of incidents can be asked, beside the columns that it shows."""
+"""Extra columns by which the incident list can be queried, beyond those that it shows by default."""
 
 from typing import Any
 
@@ -14,7 +14,7 @@ from nerima_core.organization.department_names import full_name_of
 from nerima_core.web.columns import ColumnKind, extra_column, field_columns
 
 _DAY: Any = StartTransform.output_field
-# A whole calendar year counts in the 年度 of its name, as in the figures (`fiscal_year.of_span`).
+# A date given only as a calendar year counts in the fiscal year of that number, as in `fiscal_year.of_span`.
 OCCURRED = Case(
     When(
         occurred_on__precision="year",
@@ -25,7 +25,7 @@ OCCURRED = Case(
     output_field=_DAY,
 )
 _MONTH = Case(When(Exact(month_of("start"), month_of("end")), then=month_of("start")), default=Value(""))
-# One department a case, so that its counts add up: the first of a joint report.
+# Use one department per incident, the first of a joint report, so that the counts by department add up.
 _SHARES = IncidentDepartment.objects.filter(incident=OuterRef("pk"), is_removed=False, department__isnull=False)
 DEPARTMENT = Coalesce(
     Subquery(_SHARES.order_by("position", "pk").values("department")[:1]), "department", output_field=BigIntegerField()

@@ -1,4 +1,4 @@
-"""発生日の読み取り: the echo beside the field, which also takes a range and 不明."""
+"""The live preview beside the occurrence date (発生日) field, which also accepts a range or "unknown" (不明)."""
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -10,7 +10,7 @@ from nerima_core.common.values.dates import DateDirection
 
 @require_GET
 def occurrence_echo(request: HttpRequest) -> HttpResponse:
-    """What was understood of `?text=`, as the fragment that every date field has."""
+    """Render how `?text=` is parsed as an occurrence date, using the preview fragment that all date fields share."""
     return render(
         request, "ui/_date_echo.html", OccurrenceField(side=DateDirection.PAST).echo(request.GET.get("text", ""))
     )

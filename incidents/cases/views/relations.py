@@ -39,7 +39,10 @@ class LinkIncidentView(ServiceFormView):
         return "事故に関連付けました。" if getattr(result, self.incident_field) else "関連付けを解除しました。"
 
     def get_next_url(self, result: Model) -> str:
-        """An earlier day of knowing shortens the deadlines, so it leads to the incident."""
+        """Return the incident's URL if a linked case shows that it was known earlier, and the back URL otherwise.
+
+        An earlier date shortens the reporting deadlines, so a warning may be added too.
+        """
         incident = getattr(result, self.incident_field)
         earlier = incident and earlier_day(incident)
         if not earlier or not rules.may(self.user, earlier.origin.view_action):

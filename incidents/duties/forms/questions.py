@@ -1,4 +1,4 @@
-"""The one set of questions that settles an incident's duties. It asks only what is open, or in doubt again."""
+"""The form with the questions that decide an incident's reporting duties. It asks only what is open or needs review."""
 
 from copy import copy
 from typing import Any
@@ -22,7 +22,11 @@ _FACT_QUESTIONS = {
 
 
 class DutyQuestionsForm(OptimisticLockForm):
-    """A fact is asked once, however many heads rest on it. A head is asked only where no fact can settle it."""
+    """The form that asks for the facts still needed to judge an incident's reporting duties.
+
+    Each fact is asked once, however many criteria (号) depend on it. A criterion is asked directly only if no fact can
+    decide it.
+    """
 
     def __init__(self, *args: Any, incident: Incident, duties: Duties, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -86,6 +90,8 @@ class DutyQuestionsForm(OptimisticLockForm):
 
 
 def _doubted_facts(incident: Incident, duties: Duties) -> list[str]:
-    """Return the facts that were denied before further items were found."""
+    """Return the names of the yes/no facts that were answered "no" before more data items were added to
+    the incident.
+    """
     names = [name for question in duties.questions if question.new_items for name in facts_behind(question.head)]
     return [name for name in names if getattr(incident, name) is False]

@@ -1,4 +1,4 @@
-"""Records that items which were added after the notice concern only some of the persons."""
+"""Records that data items added to an incident after the notice concern only some of the affected persons."""
 
 from dataclasses import asdict
 from datetime import date
@@ -15,9 +15,9 @@ from nerima_core.organization.locks import lock_and_authorize
 
 @transaction.atomic
 def limit_added_items(incident: Incident, *, persons: int, lock: int, on: date, actor: Actor) -> Incident:
-    """`persons` of those who were told of fewer items need no new notice; 0 takes that back.
+    """Record that `persons` of those already notified need no new notice about the added data items. 0 undoes this.
 
-    Raises StaleEdit, and ValidationError for more persons than were told so.
+    Raises StaleEdit, and ValidationError if fewer persons than that were notified before the items were added.
     """
     incident = lock_and_authorize(incident, actor, "limit_added_items")
     incident.check_lock(lock)

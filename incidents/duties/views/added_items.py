@@ -1,4 +1,4 @@
-"""The page that asks whom the items that were added after the notice do not concern."""
+"""The page for entering how many notified persons are unaffected by the data items added after the notice."""
 
 from django import forms
 

@@ -1,4 +1,4 @@
-"""The confirmation before a press release is posted."""
+"""The form that confirms, before a press release is posted, that words which look like names may be published."""
 
 from django import forms
 

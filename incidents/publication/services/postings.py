@@ -18,7 +18,10 @@ from nerima_core.organization.locks import lock_and_authorize
 
 @transaction.atomic
 def post_release(release: Statement, *, on: date, actor: Actor, names_checked: bool = False) -> ReleasePosting:
-    """Show the whole release. Raises DomainError, and ValidationError for unchecked words that look like names."""
+    """Post the full press release on its incidents' public pages.
+
+    Raises DomainError, and ValidationError if it has words that look like names and `names_checked` is false.
+    """
     for incident in sorted(incidents_of(release), key=lambda incident: incident.pk):
         lock_and_authorize(incident, actor, "post_release")
     release = Statement.objects.get(pk=release.pk)
@@ -35,7 +38,10 @@ def post_release(release: Statement, *, on: date, actor: Actor, names_checked: b
 
 @transaction.atomic
 def take_down_release(release: Statement, *, reason: str, actor: Actor) -> ReleasePosting:
-    """The incident's own page stays. Raises DomainError, ReasonRequired."""
+    """Remove the press release from the public pages.
+
+    The incident's own page stays. Raises DomainError, ReasonRequired.
+    """
     lock_and_authorize(release.incident, actor, "take_down_release")
     posting = ReleasePosting.objects.filter(statement=release, is_removed=False).first()
     if posting is None:
@@ -46,14 +52,20 @@ def take_down_release(release: Statement, *, reason: str, actor: Actor) -> Relea
 
 
 def take_down_outdated(papers: QuerySet[Statement], *, reason: str, actor: Actor) -> None:
-    """Follow a correction or a cancellation, in its transaction. Undoing that step does not post them again."""
+    """Take down any of these press releases that are posted, inside the transaction of a correction or cancellation.
+
+    Undoing that step does not post them again.
+    """
     for posting in ReleasePosting.objects.filter(statement__in=papers, is_removed=False):
         posting.store_as(actor, action="take_down_release", reason=reason, is_removed=True)
         side_effects.report(f"プレスリリース「{posting}」の公表ページへの掲載（取りやめ）")
 
 
 def post_announced(release: Statement, *, on: date, actor: Actor) -> None:
-    """Post a release as was chosen at its issue, where the user saw what looks like a name."""
+    """Post the press release as the user chose when issuing it, unless it is already posted or may not be.
+
+    The check for possible names is skipped, because the user saw them then.
+    """
     release = Statement.objects.get(pk=release.pk)
     is_posted = ReleasePosting.objects.filter(statement=release, is_removed=False).exists()
     if rules.may_on(actor, "post_release", release.incident) and not (is_posted or obstacle(release, on)):

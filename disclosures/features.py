@@ -1,10 +1,10 @@
-"""The module 開示等請求."""
+"""Registers disclosure requests (開示等請求) as a feature that can be switched off."""
 
 from disclosures.models import DisclosureRequest, RequestStatus
 from nerima_core.organization.features import Module, register
 from nerima_core.organization.permissions import PARTS
 
-_GO_ON = {"erase_request", "print_erasure", "look_list"}  # disposal and the trail
+_GO_ON = {"erase_request", "print_erasure", "look_list"}  # still allowed when the feature is off
 _NAMES = {"disclosures", "letter", "address-page", "cost-notice", "cost-receipt", "request-form", "requests"}
 
 register(

@@ -1,4 +1,4 @@
-"""The masters of disclosure requests."""
+"""Registers the master data tables (マスタ管理) of disclosure requests."""
 
 from datetime import timedelta
 
@@ -30,7 +30,7 @@ _REQUESTS = DisclosureRequest.objects.all()
 
 
 def _of_its_years(row: CountingPolicy | DayBand) -> Q:
-    """A year's figures follow the rows of its first day."""
+    """Return a filter for the requests of the fiscal years on whose first day this master row is in force."""
     years = Q(pk__isnull=False)
     if row.valid_from:
         years &= Q(fiscal_year__gt=fiscal_year.of(row.valid_from - timedelta(days=1)))

@@ -1,4 +1,6 @@
-"""A request that was entered by mistake can be struck out, until something has left for it."""
+"""Declares the strike-out (取消し) of a request entered by mistake, which is allowed until something was
+sent for it.
+"""
 
 from django.apps import apps
 from django.db.models import Model, Q
@@ -13,7 +15,8 @@ from nerima_core.organization.strike_outs import StrikeOut
 
 _DISPATCHES = Dispatch.objects.filter(kind=models.Letter.PAPER_KIND)
 _NEVER_SENT = _DISPATCHES.filter(status=Status.CANCELLED, sent_on=None, returns=[]).values("row")
-# Of these tables, only the rows that meet the condition go with the request; any other is an act towards somebody.
+# Rows of these models are struck out with the request only if they meet the condition. Any other row records an action
+# towards an outside party, and blocks the strike-out.
 _NOT_LEFT: dict[type[Model], Q] = {
     **dict.fromkeys((models.Execution, models.Appeal, models.RecipientNotice), Q(is_removed=True)),
     **dict.fromkeys((models.RequestCorrection, models.ThirdParty), Q(is_removed=True) | Q(is_notice_unsent=True)),

@@ -1,4 +1,4 @@
-"""What waits of 開示等請求. A request is named by its number alone."""
+"""Home page tasks for disclosure requests (開示等請求). Tasks identify a request by its number only."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -60,7 +60,7 @@ _EVENTS = {
     "executions": ["executed_on", "returned_on", "paid_on"],
     "appeals": ["ruled_on", "new_notified_on"],
 }
-# By the code of a step or of an open point.
+# Task wording, keyed by the code of a step or of an outstanding item.
 _VERBS = {
     StepCode.DECIDE: "決定を入力する",
     StepCode.APPROVAL: "決裁の状況を確認する",
@@ -78,12 +78,16 @@ _VERBS = {
 
 
 def verb_of(code: str, name: str = "") -> str:
-    """A step as a sentence."""
+    """Return the task wording for a step code, falling back to a phrase built from the step's `name`."""
     return _VERBS.get(code, f"{name}を行う")
 
 
 def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str, str]:
-    """The button of the task of the step's letter, or else the decision's: the home then names the deed once."""
+    """Return the button, URL and key of the task that issues or sends a letter, or {} if no letter is ready.
+
+    The letter is the one whose form has the URL `step`, or the decision notice without `step`. Sharing the key makes
+    the home page list the action once.
+    """
     for one in prefetches.every(case, "letters"):
         if one.stage == Approval.APPROVED:
             form = reverse("issue_letter", args=[case.pk, one.pk])
@@ -97,14 +101,17 @@ def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str,
 
 
 def _approvals(case: DisclosureRequest) -> list[str]:
-    """Return the keys of the awaited approvals of those letters that must leave by the decision's deadline."""
+    """Return the task keys of pending approvals for the letters that must be sent by the decision deadline."""
     in_time = (LetterKind.DECISION, LetterKind.EXTENSION, LetterKind.MASS)
     letters = [letter for letter in prefetches.every(case, "letters") if letter.kind in in_time]
     return [approval_key(letter.dispatch_key) for letter in letters if letter.stage == Approval.REQUESTED]
 
 
 def _as_wait(task: Task, wait: RequestWait, today: date) -> Task:
-    """A legal deadline runs during most waits, so its last week makes a task too."""
+    """Return the task reworded to show the pending event `wait`.
+
+    It needs action once the event is due, or in the last week before the legal deadline, which usually keeps running.
+    """
     is_due = wait.is_due(today) or (task.countdown is not None and task.countdown.days <= WEEK)
     until = f"（{format_date(wait.until, 'weekday')}まで）" if wait.until else ""
     return replace(
@@ -119,7 +126,10 @@ def _as_wait(task: Task, wait: RequestWait, today: date) -> Task:
 
 
 def _last_event(case: DisclosureRequest) -> date | None:
-    """Each step after the decision is owed from the event before it."""
+    """Return the latest date of the request's decisions, applications, payments, executions and rulings, or None.
+
+    Each step after the decision is outstanding from the event before it.
+    """
     return latest(
         *(
             getattr(row, field)
@@ -176,7 +186,7 @@ class RequestsToDecide(OnOfficeDays):
 
     def _task(self, case: DisclosureRequest, may: set[str]) -> Task:
         term = f"期限は{STATUTORY_MAXIMUM}の日数で計算しています。" if case.due_on and case.is_statutory_maximum else ""
-        if case.status != RequestStatus.OPEN:  # whose later steps would take queries of their own
+        if case.status != RequestStatus.OPEN:  # the later steps would need extra queries
             return self.line(case, verb=verb_of(StepCode.NOTICE), detail=term, **_paper_button(case))
         steps = steps_of(case, may, self.day, compares=False)
         if wait := present_wait(steps):
@@ -192,7 +202,7 @@ class RequestsToDecide(OnOfficeDays):
         if step.button and (answered := _new_answers(case)):
             task = replace(task, detail=f"{'、'.join(answered)}が回答　{task.detail}".strip(), is_handed_over=True)
         if case.due_on is None and any(map(renewals_of, prefetches.standing(case, "corrections"))):
-            # Only its note has the day of a renewal.
+            # The date on which a correction was requested again is stored only in a note.
             return replace(task, since=latest(*(note.happened_on for note in prefetches.standing(case, "notes"))))
         return task
 
@@ -215,7 +225,10 @@ class RequestsToDecide(OnOfficeDays):
 
 @register
 class LapsedCorrections(TaskSource):
-    """The decision's deadline stands still during a 補正, so nothing else says that the requester's day has passed."""
+    """Tasks for requests whose requester has missed the deadline for correcting the request (補正).
+
+    The decision deadline is suspended during a correction, so no other task would show this.
+    """
 
     code, title, order = "lapsed_corrections", "補正の期限を過ぎた開示等請求", 21
     verb = "補正されない請求に対応する"
@@ -238,7 +251,10 @@ class LapsedCorrections(TaskSource):
 
 @register
 class RequestsToFinish(OnOfficeDays):
-    """From the decision to the closing. A paper under way and an appeal have tasks of their own."""
+    """Tasks for the steps between a request's decision and its closing.
+
+    Letters in progress and appeals have tasks of their own.
+    """
 
     code, title, order = "requests_to_finish", "決定後の開示等請求", 22
     actions = ("close_request",)
@@ -251,11 +267,13 @@ class RequestsToFinish(OnOfficeDays):
     def rows(self) -> QuerySet:
         papers = Dispatch.objects.filter(kind=Letter.PAPER_KIND, status__in=(Status.DRAFT, Status.ISSUED))
         under_way = papers.exclude(status=Status.DRAFT, approval="").values("case")
-        ended = DisclosureRequest.objects.exclude(status=RequestStatus.CLOSED)  # or open again, for a further decision
-        # Former registers hold withdrawals that nobody closed.
+        # includes those reopened for a new decision
+        ended = DisclosureRequest.objects.exclude(status=RequestStatus.CLOSED)
+        # Imported registers contain withdrawn requests that nobody closed.
         ended = ended.exclude(status=RequestStatus.WITHDRAWN, received_on__lt=self.day - timedelta(days=365))
         appealed = open_appeals().values("case")
-        # Those are listed as due, but a part that was notified does not wait for the rest.
+        # Requests with a running deadline are listed by RequestsToDecide, but a notified part does not wait for the
+        # rest.
         is_due = Q(pk__in=DisclosureRequest.objects.filter(deadline_runs()))
         unpaid = Execution.objects.standing().filter(case=OuterRef("pk"), fee__gt=0, paid_on=None)
         is_listed = Case(
@@ -263,7 +281,7 @@ class RequestsToFinish(OnOfficeDays):
             default=~Q(pk__in=under_way),
             output_field=BooleanField(),
         )
-        # The requester's own appeal does not hold back copies that are paid for, or have come back.
+        # The requester's own appeal does not delay copies that are paid for or were returned undelivered.
         is_paid = Q(pk__in=Payment.objects.standing().values("case"))
         is_back = Q(pk__in=Execution.objects.standing().exclude(returned_on=None).values("case"))
         is_owed = (is_paid | is_back) & ~Q(pk__in=appealed.filter(is_by_third_party=True)) & Q(awaits_execution())
@@ -287,7 +305,7 @@ class RequestsToFinish(OnOfficeDays):
         step = current_step(steps) or blocking_step(steps)
         if step and isinstance(step.wait, RequestWait):
             return _as_wait(self.line(row, since=since, detail=step.note), step.wait, self.day)
-        if step and step.code == StepCode.COPY_CHECK:  # whoever may approve it has a task of CopiesToCheck
+        if step and step.code == StepCode.COPY_CHECK:  # approvers get their task from CopiesToCheck
             task = self.line(row, verb=verb_of(step.code), since=since, detail="写しの承認を待っています。")
             return replace(task, is_awaited=since is not None and (self.day - since).days <= WEEK)
         if step:
@@ -299,11 +317,14 @@ class RequestsToFinish(OnOfficeDays):
         for lapsed in steps:
             if lapsed.is_open and isinstance(lapsed.wait, RequestWait):
                 return _as_wait(self.line(row, since=since), lapsed.wait, self.day)
-        code = DONE if row.waits_for == EXECUTE else row.waits_for  # only the documents themselves tell what is left
+        code = DONE if row.waits_for == EXECUTE else row.waits_for  # only the documents show what remains
         return self.line(row, verb=verb_of(code, WAITS[code]), since=since)
 
     def _promised_day(self, case: DisclosureRequest, since: date | None) -> date | None:
-        """A notice names the days that the sending takes. Of several notices, the shortest promise counts."""
+        """Return the day by which the copies must be sent, counted from `since`, or None if there is none.
+
+        Each decision notice states how many days sending takes, and the shortest period applies.
+        """
         plans = [Plan(outcome, self.day) for outcome in prefetches.standing(case, "outcomes")]
         days = [plan.preparation_days for plan in plans if plan.preparation_days is not None]
         return self.office_days.open_day(since + timedelta(days=min(days))) if since and days else None
@@ -344,7 +365,7 @@ class CopiesToCheck(TaskSource):
     arose = last_of(Copy.history.filter(document=OuterRef("pk"), state=CopyState.WAITING))
 
     def read(self, rows: QuerySet) -> list[Document]:
-        """Not a void copy, and not one's own."""
+        """Return the documents whose copy the user may approve, which excludes void copies and the user's own."""
         return [row for row in super().read(rows) if Draft(row).may_approve(self.user)]
 
     def task(self, row: Document) -> Task:

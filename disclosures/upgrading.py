@@ -1,4 +1,4 @@
-"""Brings the reference data of a database in use up to date, through the audit trail; what the office edited stays.
+"""Updates an existing database's reference data through the audit trail, preserving what the office has edited.
 
 It runs after `migrate`, because a migration cannot write tracked rows. A second run changes nothing.
 """
@@ -29,7 +29,7 @@ from nerima_core.printing.layouts import SEED
 from nerima_core.printing.models import SheetLayout
 
 ACTION, REASON = "edit_reference", "法令の条文に合わせた更新"
-# Model, field, the text as it was seeded, and today's.
+# Each entry is (model, field, text as originally seeded, current text).
 _CORRECTIONS: list[tuple[Any, str, str, str]] = [
     (ProofKind, "source_note", "見本（令第22条）", "令第22条第1項第1号"),
     (Phrase, "title", "ほかの個人の氏名など", "他の個人の氏名など"),  # released
@@ -66,19 +66,22 @@ _CORRECTIONS: list[tuple[Any, str, str, str]] = [
         "区の事務または事業に関する情報であり、開示することにより、事務または事業の適正な遂行に支障を及ぼすおそれがあるため。",
     ),
 ]
-# How many of the seeds earlier releases had; a municipality that left those out did so on purpose.
+# How many seed rows earlier releases shipped. A municipality that lacks those left them out on purpose.
 _RELEASED = {"proof_kinds": 5, "grounds": 10}
 
 
 def after_migrate(using: str, **kwargs: Any) -> None:
-    """`post_migrate`. Today's models fit only a database that has all migrations."""
+    """Handle `post_migrate` by updating the disclosure reference data and printing warnings.
+
+    Does nothing until all migrations are applied, because it uses the current models.
+    """
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     try:
         update_reference_data()
         name_layout_blanks()
         record_earlier_exposures()
-    except WrongKeys:  # a restore is rehearsed without the municipality's keys
+    except WrongKeys:  # a restore rehearsal runs without the municipality's keys
         sys.stderr.write(
             "鍵が合わないため、開示等請求のマスタは更新していません。鍵を設定して migrate を実行してください。\n"
         )
@@ -88,14 +91,17 @@ def after_migrate(using: str, **kwargs: Any) -> None:
 
 @transaction.atomic
 def record_earlier_exposures() -> None:
-    """Raise the task for words that were blacked out after a letter went out, which earlier releases did not notice."""
+    """Record text that was redacted after a letter containing it was sent, so that the office gets a task.
+
+    Earlier releases did not detect this.
+    """
     marked = Mark.objects.filter(state=MarkState.ACCEPTED).values("case")
     for case in DisclosureRequest.objects.filter(pk__in=marked, key__erased_at=None).select_related("key"):
         record_exposures(case, SYSTEM, "add_mark")
 
 
 def policy_warnings() -> Iterator[str]:
-    """A sentence for each stored policy that goes beyond the Act."""
+    """Yield a warning for each stored deadline policy that exceeds the Act's limits."""
     for policy in TermPolicy.objects.all():
         if beyond := policy.beyond_the_act():
             limits = "".join(beyond.values())
@@ -103,7 +109,10 @@ def policy_warnings() -> Iterator[str]:
 
 
 def layout_warnings() -> Iterator[str]:
-    """A sentence for each layout of a letter with a blank that could not be named. Its page says the same."""
+    """Yield a warning for each text in a letter layout whose blank could not be converted to a named placeholder.
+
+    The layout's own page shows the same warning.
+    """
     for layout in SheetLayout.objects.filter(code__startswith=FAMILY):
         for path, text in layout_parts.texts_of(layout.as_mapping()).items():
             if fault := unnamed_fault(path, text):
@@ -112,7 +121,10 @@ def layout_warnings() -> Iterator[str]:
 
 @transaction.atomic
 def name_layout_blanks() -> None:
-    """Name the blanks in the layouts that the office has edited. Drafts print from their own words, and stay."""
+    """Convert the blanks in the stored letter layouts to named placeholders.
+
+    Drafts print from their own stored text, so they are not affected.
+    """
     for layout in SheetLayout.objects.filter(code__startswith=FAMILY):
         texts = {path: with_names(path, text) for path, text in layout_parts.texts_of(layout.as_mapping()).items()}
         wording = layout_parts.with_texts(layout.as_mapping(), texts)["wording"]
@@ -128,7 +140,7 @@ def update_reference_data() -> None:
         return  # an empty database stays empty, so that a backup can be restored into it
     localize = current().localize
     seeds = read_fixture("disclosures")
-    # Earlier releases had each phrase without the line that asks for the facts.
+    # Earlier releases seeded each phrase without the line that prompts for the facts.
     asking: list[tuple[Any, str, str, str]]
     asking = [(Phrase, "text", one["text"].partition("\n")[0], one["text"]) for one in seeds["phrases"]]
     for model, field, old, new in (*_CORRECTIONS, *asking):

@@ -1,4 +1,4 @@
-"""審査請求: its term, its hearing, its papers, and the decision that is in force after it.
+"""Appeals (審査請求): the filing period, the hearing, the letters, and the decision in force afterwards.
 
 Start at `services/course.py`; `current_decision.py` computes that decision.
 """

@@ -1,4 +1,4 @@
-"""A party's 代理人 receives the letters of the appeal, and is named beside the party (行政不服審査法第12条)."""
+"""Addresses an appeal's letters to a party's agent (代理人), who is named beside the party (行政不服審査法第12条)."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from disclosures.models import AppealParty
 
 @dataclass(frozen=True)
 class Agent:
-    """The fields of a party have the same names."""
+    """The name and address of an appeal party's agent (代理人). The fields are named as on AppealParty."""
 
     agent_name: str = ""
     agent_postcode: str = ""
@@ -16,7 +16,10 @@ class Agent:
 
 
 def addressee(party: AppealParty, person: Mapping[str, str]) -> dict[str, str]:
-    """Return the facts of the address. It names the party too, because not every letter's text does."""
+    """Return the name, postcode and address for a letter to the party's agent.
+
+    The name includes the party's own, because not every letter's body mentions the party.
+    """
     name = person["name"] if party.is_requester else (party.third_party or party).opened("name")
     return {
         "name": f"{name}　代理人　{party.opened('agent_name')}",
@@ -26,7 +29,7 @@ def addressee(party: AppealParty, person: Mapping[str, str]) -> dict[str, str]:
 
 
 def with_agent(named: str, party: AppealParty) -> str:
-    """Return a party's name and address, followed by a line for their 代理人."""
+    """Return `named`, a party's name and address, followed by a line for the agent (代理人) if there is one."""
     if not party.agent_name:
         return named
     return f"{named}\n代理人　{party.opened('agent_name')}（{party.opened('agent_address')}）"

@@ -1,6 +1,7 @@
-"""The letters of an appeal that share one 決裁: the 諮問書 with its notices, the 裁決書 with the new decision.
+"""Groups the letters of an appeal that share one approval (決裁).
 
-A companion is written and approved before what it tells has happened, and is issued only afterwards.
+The consultation letter (諮問書) leads its notices, and the written ruling (裁決書) leads the new decision. Such a
+companion letter is drafted and approved before the event that it reports, and is issued only afterwards.
 """
 
 from disclosures.appeals.rules import parties_of
@@ -20,7 +21,9 @@ DAY_OF_APPROVAL = "（決裁の日）"
 
 
 def bundle_of(letter: Letter) -> list[Letter]:
-    """Return the leading draft and its companions; only the letter itself if it is not among such."""
+    """Return the drafts that share the letter's approval, leading letter first; just the letter if it is
+    in no bundle.
+    """
     lead_kind = LEADS.get(letter.kind, letter.kind)
     if letter.appeal_id is None or lead_kind not in COMPANIONS:
         return [letter]
@@ -30,7 +33,7 @@ def bundle_of(letter: Letter) -> list[Letter]:
 
 
 def drafts_beside(letter: Letter, kind: str) -> list[Letter]:
-    """Return the drafts of a kind that the same 実施機関 has in the same appeal."""
+    """Return the drafts of `kind` with the same appeal and organ (実施機関) as the letter, oldest first."""
     wanted = (letter.appeal_id, letter.organ_id, kind, PaperStatus.DRAFT)
     letters = prefetches.every(letter.case, "letters")
     drafts = [other for other in letters if (other.appeal_id, other.organ_id, other.kind, other.status) == wanted]
@@ -38,7 +41,7 @@ def drafts_beside(letter: Letter, kind: str) -> list[Letter]:
 
 
 def is_ahead(letter: Letter) -> bool:
-    """Return whether the 諮問 or the 裁決 of its bundle is yet to be made."""
+    """Return whether the consultation (諮問) or ruling (裁決) that the letter belongs to is still to be made."""
     if letter.appeal is None:
         return False
     lead_kind = LEADS.get(letter.kind, letter.kind)
@@ -48,7 +51,7 @@ def is_ahead(letter: Letter) -> bool:
 
 
 def why_early(letter: Letter) -> str:
-    """Return a sentence for a companion that cannot be issued yet."""
+    """Return a message if the letter cannot be issued until the consultation or ruling is made, else ""."""
     if letter.kind not in LEADS or not is_ahead(letter):
         return ""
     if letter.kind == LetterKind.DECISION:
@@ -57,14 +60,14 @@ def why_early(letter: Letter) -> str:
 
 
 def to_notify(appeal: Appeal) -> list[AppealParty]:
-    """Return the parties who will be owed the notice of a 諮問 that is yet to be made."""
+    """Return the parties who must be notified of the appeal's upcoming consultation (諮問); [] once it is made."""
     if appeal.consulted_on or appeal.ruled_on or appeal.case.regime != Regime.ACT:
         return []
     return [party for party in parties_of(appeal) if not (party.is_requester and appeal.case.death_known_on)]
 
 
 def is_notified_ahead(party: AppealParty) -> bool:
-    """Return whether the party's notice can be drafted because the 諮問書 is begun."""
+    """Return whether the party's consultation notice can be drafted early, because the consultation letter exists."""
     return party in to_notify(party.appeal) and any(
         letter.stage not in (Status.DROPPED, Status.CANCELLED)
         for letter in prefetches.every(party.appeal.case, "letters")
@@ -73,7 +76,10 @@ def is_notified_ahead(party: AppealParty) -> bool:
 
 
 def issued_lead(companion: Letter) -> Dispatch | None:
-    """Return the dispatch of the leading letter, if the companion has not been rewritten since that was issued."""
+    """Return the Dispatch of the issued letter that leads the companion's approval bundle.
+
+    Returns None if there is no such letter, or if the companion was rewritten after it was issued.
+    """
     if companion.appeal is None or companion.kind not in LEADS:
         return None
     leads = prefetches.issued(companion.case, LEADS[companion.kind], appeal=companion.appeal)

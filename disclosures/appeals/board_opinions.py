@@ -1,4 +1,7 @@
-"""答申書: the 審査会's PDF. It names people, so it is kept under the request's key and destroyed with it."""
+"""Stores and reads the PDF of the review board's opinion (答申書).
+
+It names people, so it is encrypted with the request's key and destroyed with that key.
+"""
 
 from disclosures.models import Appeal
 from disclosures.requesters.services.people import note_look
@@ -9,7 +12,7 @@ from nerima_core.files.models import StoredFile
 from nerima_core.history.write_context import Actor
 
 _CODE = "appeal-report"
-# Nobody gets one by the number of its file: the appeal's own page asks the permission and notes the look.
+# The file cannot be downloaded by its id: the appeal's own page checks the permission and logs the access.
 MAX_REPORT = 20 * MEGABYTE
 _PURPOSE = purposes.Purpose(
     _CODE,
@@ -23,22 +26,25 @@ _PURPOSE = purposes.Purpose(
 
 
 def register_reports() -> None:
-    """Called once, while the application starts."""
+    """Register the file purpose for the review board's opinions. Called once at start-up."""
     purposes.register(_PURPOSE)
 
 
 def check_report(name: str, content: bytes) -> None:
-    """Before any transaction waits for it. Raises FileRefused."""
+    """Validate an uploaded opinion PDF. Raises FileRefused.
+
+    Call this outside a transaction, so that none has to wait for the check.
+    """
     examine(name, content, _PURPOSE)
 
 
 def keep_report(appeal: Appeal, pdf: bytes, actor: Actor) -> StoredFile | None:
-    """Keep a PDF that `check_report` has passed."""
+    """Encrypt and store an opinion PDF that has passed `check_report`."""
     return issued_pdfs.keep_sealed(_CODE, appeal, pdf, key=appeal.case.key, purpose=_CODE, actor=actor)
 
 
 def read_report(appeal: Appeal, stored: StoredFile, *, actor: Actor) -> bytes:
-    """The PDF; who read it is written down. Raises CaseKeyErased, Discarded, ContentChanged."""
+    """Return the decrypted opinion PDF and log the access. Raises CaseKeyErased, Discarded or ContentChanged."""
     content = issued_pdfs.unsealed(stored)
     note_look(appeal.case, purpose="答申書の閲覧", actor=actor)
     return content

@@ -1,7 +1,7 @@
-"""The decision in force: the first one, as rulings, the decisions after them and the office's own have left it.
+"""Computes the decision in force on a request, after rulings, new decisions and the office's own revisions.
 
-It is computed, never stored. A ruling counts here from its own day, so one against a disclosure blocks it at once.
-What a ruling allows must wait until it is served (`effective_dates.py`).
+It is never stored. A ruling counts here from its own date, so a ruling against a disclosure blocks it at once. What a
+ruling allows must wait until the ruling is served (`effective_dates.py`).
 """
 
 from copy import copy
@@ -42,9 +42,11 @@ class DecryptedPart(NamedTuple):
 
 @dataclass(frozen=True)
 class Decision:
-    """`appeal`: the one whose ruling changed it last. `kind` is empty until the decision after that ruling is made.
+    """The state of a decision on a request after any appeal rulings and revisions.
 
-    `successor`: the office's 変更決定 or 職権取消し, or the decision after that, which has taken its place.
+    `appeal` is the appeal whose ruling changed it last. `kind` is empty until the decision after that ruling is made.
+    `successor` is what has replaced it: the office's change (変更決定) or revocation (職権取消し), or the decision
+    after that.
     """
 
     outcome: Outcome
@@ -56,12 +58,15 @@ class Decision:
 
     @property
     def is_suspended(self) -> bool:
-        """Whether a third party has won, and the requester has not been told what holds instead."""
+        """Whether a third party has won an appeal and the requester has not yet been notified of the new decision."""
         return self.appeal is not None and self.appeal.is_by_third_party and self.told_on is None
 
     @property
     def discloses(self) -> bool:
-        """Whether something may be shown. What a ruling grants the requester need not wait for the new decision."""
+        """Whether the decision allows anything to be disclosed.
+
+        What a ruling grants the requester may be disclosed before the new decision is made.
+        """
         if self.is_suspended or self.successor:
             return False
         if self.appeal is None or self.kind:
@@ -70,23 +75,28 @@ class Decision:
 
     @property
     def corrects(self) -> bool:
-        """Whether it grants a 訂正 or 利用停止, as it must after a ruling against a refusal on the merits."""
+        """Whether the decision grants a correction (訂正) or suspension of use (利用停止).
+
+        This is already true before the new decision if a ruling has overturned a refusal on the merits.
+        """
         is_examined = self.outcome.kind in (OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED)
         return self.kind in ACCEPTING if self.kind else is_examined
 
     @property
     def words(self) -> str:
-        """「部分開示」, or that the new decision is still owed."""
+        """The label of the decision's result, such as 「部分開示」, or a note that the new decision is outstanding."""
         return result_words(self.outcome, self.kind) if self.kind else "裁決により取消しまたは変更（新たな決定は未了）"
 
 
 def result_words(outcome: Outcome, kind: str) -> str:
-    """A result in the words of the request's regime."""
+    """Return the label of the result `kind` as it is worded under the law that governs the request."""
     return outcomes_of(outcome.case).get(OutcomeKind(kind), str(OutcomeKind(kind).label))
 
 
 def decision_in_force(outcome: Outcome, on: date = date.max) -> Decision:
-    """The decision that holds on a day; without one, now."""
+    """Return the state of the decision `outcome` on the day `on`, after rulings and revisions; by
+    default the latest.
+    """
     rows = prefetches.standing(outcome.case, "outcomes") if outcome.is_replaced else []
     further = [one for one in rows if one.earlier_id == outcome.pk and one.revision != Revision.SUPPLEMENT]
     successor = next((one for one in reversed(further) if one.decided_on <= on), None)
@@ -94,14 +104,14 @@ def decision_in_force(outcome: Outcome, on: date = date.max) -> Decision:
 
 
 def last_revision(outcome: Outcome, on: date = date.max) -> Outcome:
-    """Return the office's latest decision in its place, or the decision itself."""
+    """Return the office's latest decision that replaces `outcome` as of `on`, or `outcome` if none does."""
     while successor := decision_in_force(outcome, on).successor:
         outcome = successor
     return outcome
 
 
 def revision_during(appeal: Appeal) -> Outcome | None:
-    """Return the decision that the office put in the place of the appealed one before the ruling."""
+    """Return the decision with which the office replaced the appealed one before the ruling, or None."""
     if (first := appeal.filed_against or appeal.outcome) is None:
         return None
     first.case = appeal.case
@@ -111,12 +121,12 @@ def revision_during(appeal: Appeal) -> Outcome | None:
 
 def _as_ruled(outcome: Outcome, on: date) -> Decision:
     decision = Decision(outcome, outcome.kind, outcome.decided_on, outcome.notified_on)
-    # Each 実施機関 of a shared decision has a ruling of its own, which leaves the others' documents as they are.
+    # Each organ (実施機関) of a joint decision gets its own ruling, which does not affect the other organs' documents.
     latest: dict[int | None, Decision] = {}
     for appeal in _rulings(outcome):
         if appeal.ruled_on and appeal.ruled_on <= on:
             before, after = latest.get(appeal.organ_id, decision), _after(outcome, appeal, on)
-            # The requester's win does not lift a third party's; only a notified decision does.
+            # The requester's win does not lift the suspension from a third party's win; only a notified decision does.
             latest[appeal.organ_id] = before if before.is_suspended and after.told_on is None else after
     if not latest:
         return decision
@@ -132,22 +142,28 @@ def _as_ruled(outcome: Outcome, on: date) -> Decision:
 
 
 def is_revoked(outcome: Outcome) -> bool:
-    """Whether a third party has won against it: its own notice would promise what is no longer disclosed."""
+    """Return whether a third party's appeal has overturned the decision.
+
+    The decision's own notice would then promise something that is not to be disclosed.
+    """
     return any(appeal.is_by_third_party for appeal in _rulings(outcome))
 
 
 def first_told_on(outcome: Outcome) -> date | None:
-    """When the requester learnt of it, or, where it was revoked before that, of what took its place."""
+    """Return the day on which the requester was notified of the decision, or None if not yet.
+
+    If a third party's appeal overturned it before that, return the day on which the new decision was notified.
+    """
     return outcome.notified_on or (decision_in_force(outcome).told_on if is_revoked(outcome) else None)
 
 
 def decision_after(appeal: Appeal) -> Decision:
-    """What follows the ruling of an appeal that overturned a decision."""
+    """Return the decision that follows the appeal's ruling. The ruling must have overturned a decision."""
     return _after(cast(Outcome, appeal.outcome), appeal, date.max)
 
 
 def redecision_appealed(appeal: Appeal) -> Decision | None:
-    """The decision after an earlier ruling, where this appeal is against that and not against the first one."""
+    """Return the decision made after an earlier ruling if this appeal contests it; None if it contests the original."""
     if (outcome := appeal.outcome) is None:
         return None
     outcome.case = appeal.case
@@ -157,7 +173,9 @@ def redecision_appealed(appeal: Appeal) -> Decision | None:
 
 
 def _after(outcome: Outcome, appeal: Appeal, on: date) -> Decision:
-    """The decision that follows one ruling: as it was entered, else as its issued letter tells it."""
+    """Return the decision that follows the appeal's ruling as of `on`, from the entered data or else the
+    issued letter.
+    """
     letters = prefetches.issued(appeal.case, LetterKind.DECISION, appeal=appeal)
     told_on = min((one.sent_on for one in letters if one.sent_on), default=appeal.new_notified_on)
     kind = new_kind_of(appeal)
@@ -168,7 +186,7 @@ def _after(outcome: Outcome, appeal: Appeal, on: date) -> Decision:
 
 
 def new_kind_of(appeal: Appeal) -> str:
-    """The result after its ruling; empty while there is none."""
+    """Return the result (an OutcomeKind value) decided after the appeal's ruling, or "" while there is none."""
     if appeal.new_kind or (letter := notice_of(appeal)) is None:
         return "" if appeal.has_draft else str(appeal.new_kind)
     return str(letter.layout_code).rpartition("-")[2]
@@ -176,26 +194,32 @@ def new_kind_of(appeal: Appeal) -> str:
 
 @request_cached
 def drafted_on(appeal: Appeal) -> date | None:
-    """When the decision after its ruling was begun as a draft; None where its day was typed, or it was not entered."""
+    """Return the day on which the decision after the appeal's ruling was first saved as a draft.
+
+    Returns None if the user entered the decision's date, or if there is no such decision.
+    """
     entries = Appeal.history.filter(id=appeal.pk, action="redecide_appeal").order_by("history_id")
     days = list(entries.values_list("new_decided_on", "history_date")) if appeal.new_kind else []
     return localdate(min(at for day, at in days if not day)) if days and not days[-1][0] else None
 
 
 def latest_day_of(appeal: Appeal) -> date:
-    """The latest day that the decision after its ruling has had, as a draft or by a 決裁; date.min if it was typed."""
+    """Return the latest date that the decision after the ruling has ever had, as a draft or from an approval (決裁).
+
+    Returns date.min if the user entered the date, or if there is no such decision.
+    """
     if (drafted := drafted_on(appeal)) is None:
         return date.min
     return max([drafted, *filter(None, Appeal.history.filter(id=appeal.pk).values_list("new_decided_on", flat=True))])
 
 
 def notice_of(appeal: Appeal) -> Letter | None:
-    """The last letter that was issued about the decision after this ruling, and not cancelled."""
+    """Return the last issued, uncancelled notice of the decision after the appeal's ruling, or None."""
     return prefetches.last_issued(appeal.case, LetterKind.DECISION, appeal=appeal)
 
 
 def documents_of(appeal: Appeal) -> list[Document]:
-    """Those that its ruling is about, numbered as in the letter of its 審査庁."""
+    """Return the documents that the appeal concerns, in the order of the reviewing authority's (審査庁) letter."""
     if appeal.outcome is None:
         return []
     holders = ResponsibleOrgans(appeal.case)
@@ -203,7 +227,7 @@ def documents_of(appeal: Appeal) -> list[Document]:
 
 
 def parts_before(appeal: Appeal) -> list[DecryptedPart]:
-    """What was withheld when this appeal was ruled upon."""
+    """Return the parts that were withheld just before the appeal's ruling."""
     if earlier := _earlier(appeal):
         return parts_after(earlier)
     documents = [document for document in documents_of(appeal) if not document.found_after_id]
@@ -217,18 +241,18 @@ def parts_before(appeal: Appeal) -> list[DecryptedPart]:
 
 
 def kind_before(appeal: Appeal) -> str:
-    """The result that held then."""
+    """Return the result (an OutcomeKind value) that was in force just before the appeal's ruling."""
     earlier = _earlier(appeal)
     return str(earlier.new_kind if earlier else cast(Outcome, appeal.outcome).kind)
 
 
 def narrowed(part: str, opened: str) -> str:
-    """The wording of a withheld part of which something is disclosed."""
+    """Return the description of a withheld `part` with the disclosed portion `opened` excepted from it."""
     return f"{part}{_BUT[0]}{opened}{_BUT[1]}"
 
 
 def parts_after(appeal: Appeal) -> list[DecryptedPart]:
-    """What the entered decision after its ruling withholds."""
+    """Return the parts withheld by the decision that was entered after the appeal's ruling."""
     rows = prefetches.of(appeal, "new_withholdings")
     kept = {one.current: one for one in documents_of(appeal)} if appeal.outcome and appeal.outcome.is_replaced else {}
     return [
@@ -238,12 +262,12 @@ def parts_after(appeal: Appeal) -> list[DecryptedPart]:
 
 
 def ruled_parts(case: DisclosureRequest) -> dict[Document, tuple[list[DecryptedPart], str]]:
-    """For each document whose decision a ruling overturned: what is withheld of it now, and a sentence that says so."""
+    """Return a dict from each document of an overturned decision to its currently withheld parts and a status note."""
     found: dict[Document, tuple[list[DecryptedPart], str]] = {}
     rulings = filter(overturns, prefetches.standing(case, "appeals"))
     for appeal in sorted(rulings, key=lambda one: (one.ruled_on, one.pk)):
         kind, parts = new_kind_of(appeal), [] if appeal.has_draft else parts_after(appeal)
-        if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone names no parts
+        if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone lists no parts
             note = "裁決による見直し中です。新たな決定があるまで、写しを作成しないでください。"
         else:
             note = f"裁決に基づく決定：{result_words(cast(Outcome, appeal.outcome), kind)}"
@@ -252,7 +276,7 @@ def ruled_parts(case: DisclosureRequest) -> dict[Document, tuple[list[DecryptedP
 
 
 def changes(appeal: Appeal) -> tuple[list[str], list[str]]:
-    """What the entered decision newly discloses and what it newly withholds, a line each."""
+    """Return two lists of lines: what the decision after the ruling newly discloses, and what it newly withholds."""
     if appeal.outcome is None or not appeal.new_kind:
         return [], []
     documents = documents_of(appeal)
@@ -261,7 +285,10 @@ def changes(appeal: Appeal) -> tuple[list[str], list[str]]:
 
 
 def changes_by(revision: Outcome, appeal: Appeal) -> tuple[list[str], list[str]]:
-    """As `changes`, of the office's own decision that took the place of an earlier one and discloses something."""
+    """Return two lists of lines: what the office's own revised decision newly discloses, and what it newly withholds.
+
+    Both are empty unless `revision` replaces an earlier decision and discloses something.
+    """
     if revision.earlier is None or revision.revision == Revision.SUPPLEMENT or revision.kind not in SHOWING:
         return [], []
     before = _as_against(revision.earlier, appeal)
@@ -277,7 +304,9 @@ def changes_by(revision: Outcome, appeal: Appeal) -> tuple[list[str], list[str]]
 
 
 def _as_against(outcome: Outcome, appeal: Appeal) -> Appeal:
-    """Return a copy of the appeal, through which another decision's documents and parts are read."""
+    """Return an unsaved copy of the appeal that points at `outcome`, for reading that decision's
+    documents and parts.
+    """
     appeal = copy(appeal)
     appeal.outcome = outcome
     outcome.case = appeal.case
@@ -292,7 +321,11 @@ def _changes(
     old: list[DecryptedPart],
     new: list[DecryptedPart],
 ) -> tuple[list[str], list[str]]:
-    """`found`: those of the documents that the earlier decision lacked. `old`, `new`: what the two withhold."""
+    """Compare two decisions, and return lines for what is newly disclosed and lines for what is newly withheld.
+
+    `kind` is the new result, and `found` the documents that the earlier decision lacked. `old` and `new` are the parts
+    that each decision withholds.
+    """
     showed = kind_before(appeal) in SHOWING
     shows = kind in SHOWING
     titles = {one.pk: one.opened("title") for one in documents}
@@ -306,7 +339,7 @@ def _changes(
             return [], []
         before = _by_words(old, titles)
         after = _by_words([part for part in new if part.document not in found], titles)
-        # A third party can only win that more is withheld, the requester only that less is.
+        # A third party's win can only withhold more, and the requester's only less.
         if appeal.is_by_third_party:
             withheld, shown = _differences(after, before)
             return shown, withheld
@@ -322,7 +355,10 @@ def _by_words(parts: list[DecryptedPart], titles: dict[int, str]) -> dict[str, D
 
 
 def _differences(wide: dict[str, DecryptedPart], narrow: dict[str, DecryptedPart]) -> tuple[list[str], list[str]]:
-    """What only each of the two withholds. A row that was reworded under its ground is the rest of the wider one."""
+    """Return the descriptions of the parts withheld only in `wide`, and of those withheld only in `narrow`.
+
+    A reworded part in `narrow` with the same document and ground counts as the remainder of the part in `wide`.
+    """
     added = {words: one for words, one in narrow.items() if words not in wide}
     gone = [words for words in wide if words not in narrow]
     cut = {old: new for old in gone for new in added if new.startswith(old + _BUT[0]) and new.endswith(_BUT[1])}
@@ -342,13 +378,13 @@ def _differences(wide: dict[str, DecryptedPart], narrow: dict[str, DecryptedPart
 
 
 def _rulings(outcome: Outcome) -> list[Appeal]:
-    """Those that overturned it, in their order."""
+    """Return the appeals whose ruling overturned the decision, ordered by ruling date."""
     rows = [one for one in prefetches.standing(outcome.case, "appeals") if one.outcome_id == outcome.pk]
     return sorted(filter(overturns, rows), key=lambda one: (one.ruled_on, one.pk))
 
 
 def _earlier(appeal: Appeal) -> Appeal | None:
-    """The last appeal before this one after which the same 実施機関 entered a new decision."""
+    """Return the last earlier appeal after which the same organ (実施機関) entered a new decision, or None."""
     found = None
     if appeal.outcome is not None:
         appeal.outcome.case = appeal.case

@@ -1,4 +1,7 @@
-"""When a ruling takes effect: once it is served, by a 謄本 or by public notice (行政不服審査法第51条)."""
+"""Works out when a ruling takes effect.
+
+That is when it is served, by a certified copy (謄本) or by public notice (行政不服審査法第51条).
+"""
 
 from datetime import date, timedelta
 
@@ -20,7 +23,7 @@ _FORMER_METHOD = "掲示場に掲示し、かつ、官報その他の公報ま�
 
 
 def notice_methods(ruled_on: date, today: date) -> str:
-    """Describe how a public notice is given that begins between the ruling and today."""
+    """Return the text that describes the legal method of a public notice begun between `ruled_on` and `today`."""
     if today < _PRESENT_METHOD_FROM:
         return _FORMER_METHOD
     if ruled_on >= _PRESENT_METHOD_FROM:
@@ -34,12 +37,18 @@ def public_notice_of(party: AppealParty) -> AppealEvent | None:
 
 
 def deemed_served_on(notice: AppealEvent) -> date:
-    """Return the day after the two weeks, which count from the day after the notice began."""
+    """Return the day on which a ruling counts as served by public notice.
+
+    That is the day after the two weeks, which count from the day after the notice began.
+    """
     return notice.happened_on + NOTICE_PERIOD + timedelta(days=1)
 
 
 def effective_on(appeal: Appeal) -> date | None:
-    """Return its earliest day: when it was sent to the appellant, and to the requester if a third party has won."""
+    """Return the earliest day on which the appeal's ruling takes effect, or None until it has been sent.
+
+    The ruling must have been sent to the appellant, and also to the requester if a third party has won.
+    """
     days = [
         party.ruling_told_on
         for party in parties_of(appeal)
@@ -49,9 +58,10 @@ def effective_on(appeal: Appeal) -> date | None:
 
 
 def why_ineffective(outcome: Outcome, day: date) -> str:
-    """Return a sentence if a disclosure on that day would rest on a ruling whose 裁決書 has not been served.
+    """Return a message if disclosing on `day` would rely on a ruling that has not been served yet, else "".
 
-    Of a 裁決書 that was made elsewhere and has no day of service, nothing is known, so it is not refused.
+    A written ruling (裁決書) that was made outside this system and has no service date does not block, since nothing is
+    known about it.
     """
     won = [appeal for appeal in rulings_on(outcome) if is_won(appeal)]
     stayed = [appeal for appeal in third_party_appeals(outcome) if (stay := last_stay(appeal)) and not stay.is_lifted]

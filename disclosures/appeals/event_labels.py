@@ -1,4 +1,4 @@
-"""The words with which each event of an appeal is asked for. Its button says just what has happened."""
+"""Button and field labels for entering each kind of appeal event. Each button names what has happened."""
 
 from typing import NamedTuple
 
@@ -6,7 +6,7 @@ from disclosures.models import EventKind
 
 
 class EventWords(NamedTuple):
-    """These are the labels of the button and of the fields; without `due` the event has no such field."""
+    """The button and field labels of one kind of appeal event. An empty `due` means that it has no due date field."""
 
     button: str
     day: str
@@ -37,7 +37,7 @@ EVENT_WORDS: dict[str, EventWords] = {
     EventKind.REPORT_SENT: EventWords("答申書の写しが送付された", "審査会が送付した日"),
     EventKind.PUBLISHED: EventWords("答申の内容が公表された", "審査会が公表した日", "公表の方法、掲載先など"),
 }
-# The 審査会 does these after its 答申 (行政不服審査法第79条, 第81条第3項).
+# The review board (審査会) does these after giving its opinion (行政不服審査法第79条, 第81条第3項).
 BY_THE_BOARD = (EventKind.REPORT_SENT, EventKind.PUBLISHED)
 # These are no part of the hearing, so they may follow the ruling.
 OUTSIDE_THE_HEARING = (*BY_THE_BOARD, EventKind.POSTED)

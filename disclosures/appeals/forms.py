@@ -54,7 +54,7 @@ _VERDICTS = {_KEPT: "不開示のままとする", _OPENED: "開示する", _NAR
 
 
 class PersonForm(TwoColumnForm):
-    """Who appeals or joins: the requester, a third party who was heard, or someone else by name."""
+    """A base form for choosing who appeals or joins: the requester, a third party who was heard, or another person."""
 
     who = question("審査請求人", ())
     name = forms.CharField(label="氏名または名称", required=False, max_length=200)
@@ -65,7 +65,7 @@ class PersonForm(TwoColumnForm):
     }
 
     def offer_persons(self, case: DisclosureRequest) -> None:
-        """Fill the choices."""
+        """Set the choices of `who` to the requester, the request's third parties and "another third party"."""
         self.heard = {str(row.pk): row for row in case.third_parties.standing()}
         named = [(key, row.opened("name")) for key, row in self.heard.items()]
         cast(forms.ChoiceField, self.fields["who"]).choices = [
@@ -75,12 +75,14 @@ class PersonForm(TwoColumnForm):
         ]
 
     def clean_who(self) -> str:
-        """Return nothing for the requester, who has no row and no name of their own here."""
+        """Return the chosen person's key, or "" for the requester, who needs no row or name here."""
         who: str = self.cleaned_data["who"]
         return "" if who == _REQUESTER else who
 
     def clean(self) -> dict[str, Any]:
-        """A name belongs to 「その他の第三者」, and only to it."""
+        """Require a name for "another third party" (その他の第三者), and reject a name or stray address for anyone
+        else.
+        """
         given = self.cleaned_data
         if given.get("who") == _OTHER and given.get("name") == "":
             self.add_error("name", "氏名または名称を入力してください。")
@@ -89,12 +91,12 @@ class PersonForm(TwoColumnForm):
         return given
 
     def has_stray_address(self) -> bool:
-        """Whether an address was typed that nobody would get."""
+        """Return whether an address was entered that would be ignored for the chosen person."""
         return bool(self.cleaned_data.get("address"))
 
     @property
     def person(self) -> Person:
-        """The one who was chosen."""
+        """The chosen or entered person, built from the cleaned data."""
         given = self.cleaned_data
         heard = self.heard.get(given["who"]) if "who" in given else None
         return Person(heard, given.get("name", ""), given["address"], given.get("postcode", ""))
@@ -118,7 +120,7 @@ class PartyAgentForm(AgentForm):
 
 
 class FileInactionAppealForm(AgentForm):
-    """不作為についての審査請求の受付."""
+    """A form for receiving an appeal against inaction (不作為についての審査請求)."""
 
     SECTIONS: tuple[tuple[str, tuple[str, ...]], ...] = (("代理人（弁護士など）による審査請求のとき", _AGENT_FIELDS),)
 
@@ -143,14 +145,16 @@ class FileInactionAppealForm(AgentForm):
             del self.fields["organ"]
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
         given = self.cleaned_data
         organ = self.organs.get(given.get("organ", ""))
         return super().arguments() | {name: given[name] for name in ("filed_on", "claim", "grounds")} | {"organ": organ}
 
 
 class FileAppealForm(PersonForm, FileInactionAppealForm):
-    """審査請求の受付; a third party appeals only against a disclosure."""
+    """A form for receiving an appeal (審査請求) against a decision.
+
+    A third party can appeal only against a disclosure.
+    """
 
     postcode = forms.CharField(label="郵便番号", required=False, max_length=10)
     asks_stay = forms.BooleanField(label="執行停止の申立ても、同じ日にあった", required=False)
@@ -168,23 +172,22 @@ class FileAppealForm(PersonForm, FileInactionAppealForm):
             self.optional_notes = self.optional_notes | {"address": self.optional_notes["postcode"]}
 
     def has_stray_address(self) -> bool:
-        """The requester may have moved."""
+        # The requester may have moved, so an address is allowed for them.
         return bool(self.cleaned_data["who"]) and super().has_stray_address()
 
     def clean(self) -> dict[str, Any]:
-        """Only the requester's address has a postcode of its own."""
+        """Reject a postcode unless it comes with the requester's new address."""
         given = super().clean()
         if given.get("postcode") and (given.get("who") or given.get("address") == ""):
             self.add_error("postcode", "郵便番号は、請求者の新しい住所とともに入力してください。")
         return given
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
         return super().arguments() | {"appellant": self.person}
 
 
 class JoinAppealForm(PersonForm):
-    """参加人の登録."""
+    """A form for adding a participant (参加人) to an appeal."""
 
     joined_on = date_field("参加した日")
     opposes = forms.BooleanField(label="自己に関する情報の開示に反対している", required=False)
@@ -196,19 +199,21 @@ class JoinAppealForm(PersonForm):
         self.fields["joined_on"].initial = on
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
         return {name: self.cleaned_data[name] for name in ("joined_on", "opposes")} | {"person": self.person}
 
 
 class ConsultAppealForm(TwoColumnForm):
-    """審査会への諮問."""
+    """A form for recording the consultation (諮問) of the review board."""
 
     consulted_on = date_field("諮問した日")
     number = forms.CharField(label="諮問番号", max_length=20)
 
     @staticmethod
     def of(appeal: Appeal) -> dict[str, Any]:
-        """An issued 諮問書 has registered its day already."""
+        """Return the form's initial values.
+
+        The date is already stored if the consultation letter (諮問書) was issued.
+        """
         return {"consulted_on": appeal.consulted_on or timezone.localdate(), "number": appeal.consultation_number}
 
 
@@ -223,17 +228,20 @@ def _verdict_on(words: str | None) -> str:
 
 
 class VerdictsForm(TwoColumnForm):
-    """With a choice for each withheld part, after the field `parts_follow`."""
+    """A base form with a verdict field for each withheld part, placed after the field named by `parts_follow`."""
 
     parts_follow: str
     parts_note: str
 
     def implied_parts(self) -> part_rulings.Opened | None:
-        """Return what the chosen conclusion says of all parts at once; None if each needs its own answer."""
+        """Return the verdicts that the chosen conclusion implies for all parts, or None if each part needs its own."""
         return {} if self.cleaned_data.get(self.parts_follow) in (Ruling.REJECTED, Ruling.INADMISSIBLE) else None
 
     def offer_parts(self, appeal: Appeal, opened: part_rulings.Opened | None) -> None:
-        """`opened` is what the user has entered before; without it nothing is chosen."""
+        """Add the verdict fields for each withheld part that the appeal contests.
+
+        `opened` has the verdicts entered earlier; with None, nothing is preselected.
+        """
         self.parts = {part_rulings.key_of(one): one for one in part_rulings.parts_at_issue(appeal)}
         order, self.optional_notes = list(self.fields), dict(self.optional_notes)
         for number, (key, part) in enumerate(self.parts.items()):
@@ -250,7 +258,7 @@ class VerdictsForm(TwoColumnForm):
         self.order_fields([*order[: order.index(self.parts_follow) + 1], *list(self.fields)[len(order) :]])
 
     def clean(self) -> dict[str, Any]:
-        """`opened`, in place of the fields of the parts."""
+        """Validate the fields of each part, and replace them in the cleaned data with one mapping, `opened`."""
         given, opened = self.cleaned_data, {}
         answers = [(given.pop(f"part_{at}", ""), given.pop(f"opens_{at}", "")) for at in range(len(self.parts))]
         if not any(verdict or words for verdict, words in answers):
@@ -269,7 +277,7 @@ class VerdictsForm(TwoColumnForm):
 
 
 class RuleAppealForm(VerdictsForm):
-    """裁決, drafted from the 答申."""
+    """A form for the ruling (裁決) on an appeal, drafted from the review board's opinion (答申)."""
 
     ruling = forms.ChoiceField(
         label="裁決", choices=_RULINGS, widget=forms.RadioSelect(attrs={"class": "boxes choice-cards"})
@@ -309,7 +317,7 @@ class RuleAppealForm(VerdictsForm):
             self._offer_advice(appeal)
 
     def _offer_advice(self, appeal: Appeal) -> None:
-        """Show the 答申 beside each question, and add the choice that adopts all of it."""
+        """Show the review board's opinion (答申) beside each part, and add a choice that adopts the whole opinion."""
         self.advised = appeal.report_conclusion
         self.advised_parts = part_rulings.opened_in(appeal, part_rulings.REPORTED)
         if self.advised:
@@ -336,7 +344,10 @@ class RuleAppealForm(VerdictsForm):
 
     @staticmethod
     def of(appeal: Appeal) -> dict[str, Any]:
-        """Return its draft; at first only the reasons are proposed, from the 答申."""
+        """Return the form's initial values from the draft ruling.
+
+        Without a draft, only the reasons are suggested, from the review board's opinion (答申).
+        """
         summary = appeal.opened("report_summary")
         advised = (
             summary and f"審査会の判断の要旨は、つぎのとおりである。\n{summary}\n以上を踏まえ、主文のとおり裁決する。"
@@ -351,7 +362,7 @@ class RuleAppealForm(VerdictsForm):
 
 
 class StayForm(TwoColumnForm):
-    """執行停止, and its lifting."""
+    """A form for ordering or lifting a stay of execution (執行停止)."""
 
     happened_on = date_field("決定した日", initial=timezone.localdate)
     note = textarea_field(
@@ -383,7 +394,7 @@ class PublicNoticeForm(TwoColumnForm):
 
 
 class NotifyPartyForm(TwoColumnForm):
-    """関係人への通知: a day for each notice that the party is owed."""
+    """A form with a date field for each notice that a party to the appeal is entitled to."""
 
     def __init__(self, *args: Any, party: AppealParty, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -391,12 +402,11 @@ class NotifyPartyForm(TwoColumnForm):
             self.fields[name] = date_field(f"{NOTICES[name]}の日", required=False, initial=getattr(party, name))
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
         return {"days": {name: day for name, day in self.cleaned_data.items() if day}}
 
 
 class AppealEventForm(TwoColumnForm):
-    """審理の経過の登録."""
+    """A form for recording an event in an appeal's hearing (審理の経過)."""
 
     kind = forms.ChoiceField(
         label="手続", choices=[(kind, EventKind(kind).label) for kind in EVENT_WORDS], widget=forms.RadioSelect
@@ -411,7 +421,7 @@ class AppealEventForm(TwoColumnForm):
     optional_notes = {"due_on": "補正命令、提出期限の設定、期日の指定では必須", "note": "補正命令では必須"}
 
     def narrow_to(self, kind: str) -> None:
-        """Ask only for this event, which the page's button names."""
+        """Restrict the form to one kind of event, with that event's labels and required fields."""
         words = EVENT_WORDS[kind]
         self.optional_notes = {}
         self.fields["kind"].widget = forms.HiddenInput()
@@ -426,7 +436,7 @@ class AppealEventForm(TwoColumnForm):
 
 
 class ReportAppealForm(VerdictsForm):
-    """審査会の答申."""
+    """A form for recording the review board's opinion (答申)."""
 
     reported_on = date_field("答申のあった日", initial=timezone.localdate)
     number = forms.CharField(label="答申番号", max_length=20, required=False)
@@ -450,7 +460,7 @@ class ReportAppealForm(VerdictsForm):
             self.fields["conclusion"].required = True
 
     def clean_pdf(self) -> bytes:
-        """Its content; without a file, the one that is kept stays."""
+        """Return the uploaded PDF's validated content, or b"" without an upload, which keeps the stored file."""
         if not (upload := self.cleaned_data["pdf"]):
             return b""
         content: bytes = upload.read()
@@ -462,7 +472,7 @@ class ReportAppealForm(VerdictsForm):
 
     @staticmethod
     def of(appeal: Appeal) -> dict[str, Any]:
-        """What is registered, for a correction."""
+        """Return the form's initial values from the stored opinion, so that it can be corrected."""
         return {
             "reported_on": appeal.reported_on or timezone.localdate(),
             "number": appeal.report_number,
@@ -472,7 +482,10 @@ class ReportAppealForm(VerdictsForm):
 
 
 class RedecideForm(DocumentsForm):
-    """裁決に基づく決定. Only what is withheld of its documents is edited here."""
+    """A form for the new decision after a ruling (裁決に基づく決定).
+
+    It edits the withheld parts, but not the documents.
+    """
 
     decided_on = date_field("決定した日")
     reason = textarea_field("理由", required=False)
@@ -499,7 +512,7 @@ class RedecideForm(DocumentsForm):
         if approval_mode() != Mode.NONE:
             self.fields["decided_on"].required = False
             self.fields["decided_on"].help_text = "空欄のときは、通知書の決裁の日が、決定した日になります。"
-        if appeal.draft_ruling:  # the 決裁 gives both their day
+        if appeal.draft_ruling:  # the approval (決裁) sets the dates
             del self.fields["decided_on"], self.fields["notified_on"]
         if untold := untold_after(appeal, self.documents):
             self.fields["checked_titles"] = checked_titles = CheckedTitlesField()
@@ -509,7 +522,10 @@ class RedecideForm(DocumentsForm):
 
     @staticmethod
     def of(appeal: Appeal) -> dict[str, Any]:
-        """The decision as it was entered; at first, what the overturned one withheld."""
+        """Return the form's initial values from the entered decision.
+
+        Before one is entered, the withheld parts come from the overturned decision, less what the ruling discloses.
+        """
         numbers: dict[Any, str] = {one: str(number) for number, one in enumerate(documents_of(appeal), 1)}
         typed = None if drafted_on(appeal) else appeal.new_decided_on
         opened = part_rulings.opened_in(appeal, part_rulings.RULED)
@@ -536,7 +552,7 @@ class RedecideForm(DocumentsForm):
         }
 
     def clean(self) -> dict[str, Any]:
-        """`parts`: the rows as the service takes them."""
+        """Add `parts` to the cleaned data: the withheld rows as the DecryptedPart values that the service takes."""
         given = self.cleaned_data
         documents: list[Document | None] = [*self.documents] if self.documents else [None]
         found = self._found([{"title": "", "pages": ""}] * len(documents), given.get("withheld", []))
@@ -548,7 +564,6 @@ class RedecideForm(DocumentsForm):
         return given
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
         given = self.cleaned_data
         names = ("kind", "decided_on", "reason", "notified_on")
         about_documents = {"withheld": given["parts"], "checked_titles": given.get("checked_titles", ())}

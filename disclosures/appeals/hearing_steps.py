@@ -1,4 +1,4 @@
-"""The steps of an appeal that wait for somebody outside, or that follow from what a party has applied for."""
+"""Case page steps of an appeal that await someone outside the office, or that follow from a party's application."""
 
 from collections.abc import Iterator
 
@@ -15,7 +15,7 @@ from nerima_core.web.steps import Button, PendingEvent, Step, StepLink
 
 
 def wait_step(progress: RequestProgress, appeal: Appeal, wait: AppealWait) -> Step:
-    """Return the step of a wait before the ruling."""
+    """Return the step that shows a pending event before the ruling, with buttons for recording what happens."""
     if wait.expected is Expected.CORRECTION:
         title = "補正書の受領"
         labels = ("補正命令書の送付", "補正の期限")
@@ -71,7 +71,9 @@ def stay_application(progress: RequestProgress, appeal: Appeal) -> Iterator[Step
 
 
 def duties(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
-    """Yield what the office owes the parties during the hearing."""
+    """Yield the steps for the office's outstanding hearing duties: forwarding submissions and scheduling an oral
+    hearing.
+    """
     if owes_forwarding(appeal):
         button = _button(progress, appeal, EventKind.FORWARDED)
         yield Step("反論書・意見書の送付", note="他の関係人に送付します（行政不服審査法第30条第3項）。", button=button)
@@ -81,7 +83,10 @@ def duties(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
 
 
 def after_the_report(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
-    """The duties are those of the 審査会, so they hold up neither the ruling nor the closing."""
+    """Yield the steps for what the review board (審査会) does after its opinion: sending copies and publishing it.
+
+    These are the board's duties, so they block neither the ruling nor the closing.
+    """
     for kind in BY_THE_BOARD:
         if event := last_of(prefetches.of(appeal, "appeal_events"), kind):
             yield Step(str(kind.label), done=True, note=day_text(event.happened_on))

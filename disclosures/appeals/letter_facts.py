@@ -1,4 +1,6 @@
-"""What an appeal adds to its letters: their facts, and what the law refuses in a 裁決書."""
+"""Supplies the placeholder values and texts of an appeal's letters, and checks a written ruling (裁決書) against the
+law.
+"""
 
 import json
 from collections.abc import Iterator, Mapping
@@ -20,7 +22,8 @@ from nerima_core.common.wareki import format_date
 from nerima_core.printing.prose.placeholders import TO_FILL, alphanumerics
 
 _MAIN = "ruling"
-# What the 審査庁 has written of the 裁決 itself (行政不服審査法第50条第1項), by the keys of the sections.
+# Keys of the sections that make up the ruling itself, as the reviewing authority (審査庁) wrote it
+# (行政不服審査法第50条第1項).
 _BODY = (_MAIN, "outline", "claim", "defence", "reason", "departure")
 _RECITALS = ("later", "course", "submissions", "again")
 ARGUING = (LetterKind.DEFENCE, LetterKind.CONSULTATION, LetterKind.RULING)
@@ -32,7 +35,10 @@ _CHANGES: dict[str, str] = {Ruling.UPHELD: "裁決により、この決定は取
 
 
 def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[str, str]:
-    """The placeholders of the hearing, of the 答申 and of the 本人, whom a third party must not learn."""
+    """Return the letter's placeholder values for the hearing, the review board's opinion (答申) and the data subject.
+
+    The data subject's name is left blank in a letter to a third party.
+    """
     events = prefetches.of(appeal, "appeal_events")
     order, period = last_of(events, EventKind.ORDER), last_of(events, EventKind.PERIOD)
     is_unconsulted = letter.kind == LetterKind.CONSULTATION_TOLD and not appeal.consulted_on
@@ -59,7 +65,10 @@ def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[
 
 
 def main_text(appeal: Appeal, appealed: str) -> str:
-    """主文 of its ruling or of the draft; `appealed` names the decision."""
+    """Return the operative text (主文) of the appeal's ruling or draft ruling.
+
+    `appealed` names the contested decision.
+    """
     ruling = appeal.ruling or appeal.draft_ruling
     if ruling not in UPHOLDING:
         return _DISMISSALS.get(ruling, "")
@@ -79,26 +88,32 @@ def main_text(appeal: Appeal, appealed: str) -> str:
 
 
 def _parts_in_main_text(appeal: Appeal) -> list[str]:
-    """None where the whole decision is revoked."""
+    """Return the names of the disclosed parts that the operative text (主文) lists; [] if it revokes the whole
+    decision.
+    """
     drafted = main_text(appeal, "")
     return [one for one in part_rulings.opened_names(appeal, part_rulings.RULED) if one in drafted]
 
 
 def ruling_day(appeal: Appeal) -> str:
-    """A draft has none yet."""
+    """Return the formatted date of the ruling, a placeholder while the ruling is a draft, or "" if there is neither."""
     if appeal.ruled_on:
         return format_date(appeal.ruled_on)
     return approval_bundles.DAY_OF_APPROVAL if appeal.draft_ruling else ""
 
 
 def why_ended(appeal: Appeal) -> str:
-    """Of an appeal that has ended."""
+    """Return a sentence that says when and how the appeal ended, by withdrawal or by a ruling."""
     how = "が取り下げられた" if appeal.is_withdrawn else f"について裁決（{appeal.get_ruling_display()}）をした"
     return f"{ruling_day(appeal)}に審査請求{how}ため。"
 
 
 def usual_reply_day(letter: Letter, day: date) -> str:
-    """What a 弁明書 of that day proposes for the 反論書, where no period was registered."""
+    """Return the formatted rebuttal (反論書) deadline that a defence (弁明書) dated `day` suggests; "" for other
+    letters.
+
+    It is used when no deadline has been recorded.
+    """
     proposed = proposed_reply_day(letter, day)
     return format_date(proposed) if proposed else ""
 
@@ -108,7 +123,10 @@ def proposed_reply_day(letter: Letter, day: date) -> date | None:
 
 
 def _argued(letter: Letter) -> str:
-    """The 諮問 asks about the decision as the last 弁明書 has defended it."""
+    """Return the consultation letter's argument, quoted from the last issued defence (弁明書).
+
+    Returns "" if there is no defence, or if the decision was revised after it.
+    """
     defence = prefetches.last_issued(letter.case, LetterKind.DEFENCE, appeal=letter.appeal)
     if defence is None or _is_overtaken(defence, letter):
         return ""
@@ -117,7 +135,10 @@ def _argued(letter: Letter) -> str:
 
 
 def add_changes(letter: Letter, sections: list[dict[str, Any]]) -> None:
-    """Put what the decision after a ruling changes behind the documents and their withheld parts."""
+    """Insert sections that list what the decision after a ruling newly discloses and newly withholds.
+
+    They go into `sections` after the documents and their withheld parts.
+    """
     if letter.appeal is None:
         return
     place = max((at for at, one in enumerate(sections, 1) if one["key"] in ("documents", "withheld")), default=0)
@@ -131,13 +152,17 @@ def add_changes(letter: Letter, sections: list[dict[str, Any]]) -> None:
 
 
 def copy_served(letter: Letter, sections: list[dict[str, Any]]) -> None:
-    """A 裁決書 starts from the 弁明書. A further 謄本 is of the same 裁決, so it starts from the one served."""
+    """Prefill the `sections` of a written ruling (裁決書) from the defence (弁明書).
+
+    If a certified copy (謄本) was already issued to another party, its texts are used, because both state the same
+    ruling.
+    """
     original = _served(letter)
     served = _defence(letter, _texts({"sections": sections}).get("defence", "")) | original
     for one in sections:
         if one["key"] in _BODY:
             one["text"] = served.get(one["key"], one["text"])
-        elif original and one["key"] in _RECITALS:  # an original of an earlier layout lacks these
+        elif original and one["key"] in _RECITALS:  # an original with an older layout lacks these
             one["text"] = original.get(one["key"], "")
 
 
@@ -151,7 +176,10 @@ def revision_cautions(letter: Letter) -> Iterator[str]:
 
 
 def doubts(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
-    """Who a third party is may be the very thing that is withheld from the reader."""
+    """Yield a warning if the letter's text names a third party other than its addressee.
+
+    That party's identity may be the very information that is withheld.
+    """
     if letter.party is None or letter.appeal is None:
         return
     letter.appeal.case = letter.case
@@ -162,7 +190,10 @@ def doubts(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
 
 
 def drafted_from(letter: Letter) -> str:
-    """A digest of the entered decision that the letter tells, to see whether that was corrected since."""
+    """Return a digest of the decision after a ruling that the letter reports, or "" if it reports none.
+
+    Comparing digests shows whether the decision was corrected after the letter was drafted.
+    """
     appeal = letter.appeal
     if appeal is None or not letter.follows_ruling or not appeal.new_kind:
         return ""
@@ -172,7 +203,9 @@ def drafted_from(letter: Letter) -> str:
 
 
 def faults(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
-    """Of a 裁決書: the editor's field, its label, and the problem."""
+    """Yield (editor field, label, message) for each error in the seal or operative text of a written
+    ruling (裁決書).
+    """
     if letter.kind != LetterKind.RULING or letter.appeal is None:
         return
     if not alphanumerics(words["seal"]) or "省略" in words["seal"]:
@@ -200,25 +233,33 @@ def _texts(words: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _last_defence(letter: Letter) -> Letter | None:
-    """A third party reads only the 弁明書 that they were sent themselves."""
+    """Return the last defence (弁明書) issued to the letter's addressee, or None.
+
+    Unless the addressee is a third party, fall back to the last defence issued to anyone.
+    """
     last = partial(prefetches.last_issued, letter.case, LetterKind.DEFENCE, appeal=letter.appeal)
     return last(party=letter.party) or (None if letter.is_to_third_party else last())
 
 
 def _is_overtaken(defence: Letter, letter: Letter) -> bool:
-    """Whether the 弁明書 is older than a revision, and so may argue for a part that has been opened since."""
+    """Return whether the defence (弁明書) predates a revision of the decision, and so may defend a part since
+    disclosed.
+    """
     if letter.appeal is None:
         return False
     revision = revision_during(letter.appeal)
     if revision is None or revision.decided_on < defence.paper_day:
         return False
-    # One of the same day is younger if it recites the revision.
+    # A defence that mentions the revision was written after it, even if both have the same date.
     recital = recitals.later_decisions(letter.appeal, names_parts=not defence.is_to_third_party)
     return alphanumerics(recital) not in alphanumerics(section_of(defence, "reason"))
 
 
 def _defence(letter: Letter, drafted: str) -> dict[str, str]:
-    """What the 実施機関 argued in the last 弁明書. After a revision, its reasons give way to the `drafted` ones."""
+    """Return the defence section of a written ruling, taken from the last defence (弁明書); {} if there is no text.
+
+    If the decision was revised, the `drafted` reasons replace those of the defence.
+    """
     if letter.kind != LetterKind.RULING:
         return {}
     own = _last_defence(letter)
@@ -226,13 +267,13 @@ def _defence(letter: Letter, drafted: str) -> dict[str, str]:
     if letter.appeal and revision_during(letter.appeal):
         texts["reason"] = drafted
     argued = "\n".join(filter(None, map(texts.get, ("reason", "plan", "answer"))))
-    if not argued and letter.outcome and letter.outcome.is_replaced:  # the decision's own reason is given up
+    if not argued and letter.outcome and letter.outcome.is_replaced:  # the original reason is obsolete
         argued = TO_FILL
     return {"defence": argued} if argued else {}
 
 
 def _served(letter: Letter) -> dict[str, str]:
-    """The texts of the last 謄本 that went to another party."""
+    """Return the section texts, by key, of a written ruling already issued to another party; {} if there is none."""
     if letter.kind != LetterKind.RULING:
         return {}
     sent = prefetches.issued(letter.case, letter.kind, appeal=letter.appeal)

@@ -1,4 +1,7 @@
-"""An appeal's letter at the desk. Of letters that share one 決裁, each leads to the next, and the last asks for it."""
+"""The case page step for an appeal's letter.
+
+Where letters share one approval (決裁), each form leads to the next, and the last one requests the approval.
+"""
 
 from typing import Any
 
@@ -16,7 +19,7 @@ from nerima_core.dispatches.case_page import CHANGE
 from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.steps import SUBMIT
 
-_NEXT = "next_paper"  # the name of the button
+_NEXT = "next_paper"  # the name of the "next letter" submit button
 
 
 class AppealLetterStep(LetterStep):
@@ -35,7 +38,11 @@ class AppealLetterStep(LetterStep):
             self.desk_url = self.case.get_absolute_url()
 
     def _draft_next(self) -> str:
-        """Return the URL of the next letter's form. This one must be complete, since that form submits both."""
+        """Draft the letters that share this letter's approval, and return the next one's URL, or "" if this is the
+        last.
+
+        This letter must be complete, because the next form submits both.
+        """
         letter = self.stored or drafts.draft_letter(
             self.case, about=self.about, paper_day=self.paper_day, actor=self.user
         )

@@ -1,4 +1,4 @@
-"""Name what the office has to do next in an appeal, from the rows that a list has read."""
+"""Words the office's next action in an appeal for task lists, using prefetched rows."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -62,7 +62,7 @@ def _owed_notice(appeal: Appeal) -> str:
 
 
 def unsent_notices(appeal: Appeal) -> set[str]:
-    """Return the fields of the notices whose turn has come."""
+    """Return the AppealParty date field names of the notices that are unsent and should be sent at this stage."""
     unsent = {name for party in rules.parties_of(appeal) for name in owed(party) if getattr(party, name) is None}
     unsent.discard(rules.DEFENCE_TOLD if open_order(prefetches.of(appeal, "appeal_events")) else rules.ORDER_TOLD)
     if appeal.consulted_on:
@@ -73,7 +73,10 @@ def unsent_notices(appeal: Appeal) -> set[str]:
 
 
 def paper_fields(case: DisclosureRequest, appeals: Sequence[Appeal]) -> dict[str, Any]:
-    """Return the fields of a letter's own task, with its key, so that the home names the deed once."""
+    """Return the Task fields for the next action on a letter of these appeals, or {} if there is none.
+
+    Past the draft stage they include the key of the letter's own task, so that the home page lists the action once.
+    """
     keys = {appeal.pk for appeal in appeals}
     letters = [letter for letter in prefetches.every(case, "letters") if letter.appeal_id in keys]
     for letter in sorted(letters, key=lambda letter: letter.kind in LEADS):

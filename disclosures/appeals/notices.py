@@ -1,4 +1,4 @@
-"""Which notices each party of an appeal is owed, and from when a third party's two weeks run."""
+"""Works out which notices each party to an appeal must get, and when a third party's two-week waiting period starts."""
 
 from datetime import date
 from typing import NamedTuple
@@ -29,7 +29,10 @@ _NOT_UPHELD = (Ruling.INADMISSIBLE, Ruling.REJECTED, Ruling.PARTLY_UPHELD)
 
 
 class ThirdPartyPeriod(NamedTuple):
-    """A third party's two weeks and notice: after a ruling against them, or after a new decision to disclose."""
+    """The two-week waiting period, with its notice, before data is disclosed against a third party's objection.
+
+    It starts with a ruling against that party, or with a new decision to disclose.
+    """
 
     since: date
     follows_decision: bool = False
@@ -37,24 +40,27 @@ class ThirdPartyPeriod(NamedTuple):
 
     @property
     def runs_from(self) -> date:
-        """A 決裁 on paper may date the decision back, but never shortens the two weeks."""
+        """The day from which the two weeks count.
+
+        An approval (決裁) on paper may backdate the decision, but never shortens the period.
+        """
         return max(self.since, self.not_before)
 
     @property
     def article(self) -> str:
-        """What it rests on."""
+        """The citation of the article that requires this waiting period."""
         return "法第86条第3項" if self.follows_decision else "法第107条第1項"
 
 
 def wait_of(party: AppealParty) -> ThirdPartyPeriod | None:
-    """None where nothing is disclosed against this party."""
+    """Return the party's two-week waiting period before disclosure, or None if nothing is disclosed against them."""
     appeal, case = party.appeal, party.appeal.case
     if party.is_requester or not appeal.ruled_on or (case.kind, case.regime) != (RequestKind.DISCLOSURE, Regime.ACT):
         return None
     is_appellant = party.role == PartyRole.APPELLANT
     if appeal.ruling in _NOT_UPHELD if is_appellant else party.opposes and discloses_more(appeal):
         return ThirdPartyPeriod(appeal.ruled_on)
-    # What is left of a disclosure that a third party had narrowed was announced before.
+    # If a third party's appeal only narrowed a disclosure, the remainder has already been announced to them.
     if _objects(party) and overturns(appeal) and (appeal.ruling == Ruling.UPHELD or discloses_more(appeal)):
         decision = decision_after(appeal)
         if decision.decided_on and decision.kind in SHOWING:
@@ -63,7 +69,10 @@ def wait_of(party: AppealParty) -> ThirdPartyPeriod | None:
 
 
 def awaits_decision(party: AppealParty) -> bool:
-    """Whether their two weeks can only run from the decision after the ruling, since they took no part in it."""
+    """Return whether an objecting third party's two weeks can start only with the decision after the ruling.
+
+    That is so when the ruling itself does not start the period for them.
+    """
     is_under_act = party.appeal.case.regime == Regime.ACT
     wait = wait_of(party)
     return is_under_act and not party.is_requester and _objects(party) and (wait is None or wait.follows_decision)
@@ -74,7 +83,9 @@ def _objects(party: AppealParty) -> bool:
 
 
 def owed(party: AppealParty) -> dict[str, date]:
-    """The notices that this party is owed, sent or not: the field of each, with the first day on which it can go."""
+    """Return the notices that the party must get, sent or not, as a dict from date field name to
+    earliest sending day.
+    """
     appeal, found = party.appeal, _owed_in_the_hearing(party) | _owed_of_a_stay(party)
     if (
         appeal.consulted_on
@@ -100,7 +111,11 @@ def _was_told_of_the_decision(party: AppealParty) -> bool:
 
 
 def _owed_of_a_stay(party: AppealParty) -> dict[str, date]:
-    """The requester learns of it and of its end, unless the 裁決書 tells that; the appellant, of its lifting."""
+    """Return the party's notices about a stay (執行停止), as a dict from date field name to earliest sending day.
+
+    The requester is notified of the stay, and of its end unless the written ruling reports that. The appellant is
+    notified if it is lifted.
+    """
     if (stay := last_stay(party.appeal)) is None:
         return {}
     found = {}
@@ -115,7 +130,10 @@ def _owed_of_a_stay(party: AppealParty) -> dict[str, date]:
 
 
 def _owed_in_the_hearing(party: AppealParty) -> dict[str, date]:
-    """After the ruling it is too late for them, so only those that were sent stay."""
+    """Return the party's notices during the hearing, as a dict from date field name to earliest sending day.
+
+    After the ruling it is too late to send them, so only those already sent are returned.
+    """
     appeal = party.appeal
     if party.role not in IN_THE_PROCEEDINGS or appeal.case.regime != Regime.ACT:
         return {}

@@ -1,4 +1,4 @@
-"""The departments that were asked about a request hear of its appeals."""
+"""Notifies the departments to which a request was referred about its appeals."""
 
 from django.utils import timezone
 
@@ -9,6 +9,10 @@ from registry.records.surveys.services.campaigns import tell_department
 
 
 def notify_departments(appeal: Appeal, words: str, actor: Actor) -> None:
-    """By the request's number alone. The notice leads to the department's own page, which has the parts in force."""
+    """Send `words` about the appeal to each department to which the request was referred.
+
+    The message identifies the request by its number only. It links to the department's own page, which shows the parts
+    currently withheld.
+    """
     for referral in appeal.case.referrals.standing().select_related("department"):
         tell_department(referral, mailable(f"開示等請求（{appeal.case.number}）{words}"), timezone.localdate(), actor)

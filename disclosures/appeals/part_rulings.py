@@ -1,4 +1,4 @@
-"""What a 答申 and a 裁決 say of each withheld part, and the parts that the next decision therefore withholds."""
+"""The verdicts of the board's opinion (答申) and the ruling (裁決) on each withheld part, and what stays withheld."""
 
 import json
 from collections.abc import Mapping
@@ -17,23 +17,29 @@ from disclosures.appeals.current_decision import (
 from disclosures.appeals.rules import UPHOLDING
 from disclosures.models import Appeal, Outcome, OutcomeKind, Ruling
 
-# By `key_of` a part, what of it is disclosed; empty words for all of it. A part that stays withheld has no entry.
+# Maps a part's `key_of` to the portion that is disclosed, or to "" for all of it. A part that stays withheld has no
+# entry.
 Opened = Mapping[str, str]
 REPORTED, RULED = "report_parts", "ruling_parts"
 
 
 def key_of(part: DecryptedPart) -> str:
-    """The same through a 変更決定 that leaves the part as it is."""
+    """Return a key for the withheld part that stays the same if a revised decision (変更決定) leaves the part
+    unchanged.
+    """
     return f"{part.document and (part.document.current_id or part.document.pk)}:{part.part}"
 
 
 def name_of(part: DecryptedPart) -> str:
-    """「相談票の「所見の欄」」."""
+    """Return the withheld part's display name with its document's title, such as 相談票の「所見の欄」."""
     return f"{part.document.opened('title')}の「{part.part}」" if part.document else f"「{part.part}」"
 
 
 def parts_at_issue(appeal: Appeal) -> list[DecryptedPart]:
-    """What the requester's appeal can win. Of a 不開示 these are its documents, whichever parts its reasons name."""
+    """Return the withheld parts that the requester's appeal contests; [] for a third party's appeal.
+
+    For a full refusal (不開示) these are whole documents, whichever parts its reasons mention.
+    """
     if appeal.outcome is None or appeal.is_by_third_party:
         return []
     outcome: Outcome = appeal.outcome
@@ -48,7 +54,10 @@ def parts_at_issue(appeal: Appeal) -> list[DecryptedPart]:
 
 
 def opened_in(appeal: Appeal, column: str) -> Opened | None:
-    """By the 答申 (REPORTED) or the 裁決 (RULED); None where it was not entered part by part."""
+    """Return the parts disclosed by the board's opinion (`REPORTED`) or by the ruling (`RULED`), as `column` selects.
+
+    Returns None if the verdicts were not entered part by part.
+    """
     if not getattr(appeal, column):
         return None
     stored = json.loads(appeal.opened(column))
@@ -56,19 +65,19 @@ def opened_in(appeal: Appeal, column: str) -> Opened | None:
 
 
 def as_text(opened: Opened | None) -> str:
-    """For such a column."""
+    """Serialize the verdicts on parts to JSON for `report_parts` or `ruling_parts`. None becomes ""."""
     return "" if opened is None else json.dumps(opened, ensure_ascii=False, sort_keys=True)
 
 
 def opened_names(appeal: Appeal, column: str) -> list[str]:
-    """A line for each part that is disclosed."""
+    """Return a line naming each part that the board's opinion or the ruling discloses, as `column` selects."""
     opened = opened_in(appeal, column) or {}
     parts = {key_of(one): one for one in parts_at_issue(appeal)} if opened else {}
     return [name_of(one) + (opened[key] and f"のうち、{opened[key]}") for key, one in parts.items() if key in opened]
 
 
 def parts_left(appeal: Appeal, opened: Opened) -> list[DecryptedPart]:
-    """What stays withheld, on its former grounds."""
+    """Return the parts that stay withheld after the verdicts `opened`, on their previous grounds."""
     return [
         one._replace(part=narrowed(one.part, words)) if (words := opened.get(key_of(one))) else one
         for one in parts_at_issue(appeal)
@@ -77,9 +86,10 @@ def parts_left(appeal: Appeal, opened: Opened) -> list[DecryptedPart]:
 
 
 def conclusion_of(appeal: Appeal, opened: Opened | None, chosen: str, field: str) -> str:
-    """`chosen`, or else what the parts amount to. Raises ValidationError for `field` where the two disagree.
+    """Return the `chosen` conclusion or, if it is empty, the conclusion that the verdicts on the parts imply.
 
-    認容 fits any parts: an appeal may ask for some of them only, and a decision may be revoked for its procedure.
+    Raises ValidationError for `field` if the two disagree. Upholding (認容) fits any verdicts: an appeal may contest
+    only some parts, and a decision may be revoked on procedural grounds.
     """
     if opened is None:
         return chosen

@@ -1,4 +1,4 @@
-"""What an appeal waits for from outside, and until when. The desk and the home both read it here."""
+"""Works out which outside events an appeal awaits, and until when, for the case page and the home page."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -13,11 +13,11 @@ from disclosures.models import Appeal, AppealParty, EventKind, PartyRole
 from nerima_core.dispatches.models import Status
 from nerima_core.dispatches.papers import PaperStatus
 
-_TIME_TO_REVIEW = timedelta(days=90)  # the 審査会 has no deadline; the office may move this day
+_TIME_TO_REVIEW = timedelta(days=90)  # the board has no deadline; the office may move this day
 
 
 class Expected(Enum):
-    """Each has the heading of its wait, and what the office does once its day has passed."""
+    """A kind of outside event that an appeal awaits, with its heading and the office's action once it is overdue."""
 
     CORRECTION = "審査請求人の補正を待っています", "補正されない審査請求に対応する"
     REBUTTAL = "審査請求人の反論書を待っています", "反論書の提出の有無を確認する"
@@ -44,7 +44,7 @@ def waits_of(appeal: Appeal, today: date) -> Iterator[AppealWait]:
     events = prefetches.of(appeal, "appeal_events")
     appellant = next((party for party in parties if party.role == PartyRole.APPELLANT), None)
     if appellant and not (appellant.conclusion_told_on or appeal.reported_on):
-        # Once the 審査会 has the case, a day that has passed leaves nothing to ask.
+        # Once the review board (審査会) is consulted, an expired deadline of the appellant needs no follow-up.
         yield from (wait for wait in _for_the_appellant(appellant) if today <= wait.until or not appeal.consulted_on)
     if (hearing := open_oral_hearing(events)) and hearing.due_on:
         yield AppealWait(Expected.ORAL_HEARING, hearing.happened_on, hearing.due_on)
@@ -72,6 +72,6 @@ def public_notice_wait(party: AppealParty) -> AppealWait | None:
 
 
 def paper_stages(appeal: Appeal) -> set[str]:
-    """Return the stages of its letters that are begun and have not left."""
+    """Return the stages of the appeal's letters that are drafts, or are issued but not yet sent."""
     letters = [letter for letter in prefetches.every(appeal.case, "letters") if letter.appeal_id == appeal.pk]
     return {letter.stage for letter in letters if letter.status == PaperStatus.DRAFT or letter.stage == Status.ISSUED}

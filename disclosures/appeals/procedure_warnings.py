@@ -1,4 +1,4 @@
-"""What is doubtful about an appeal's course: a late filing, and a hearing that is not complete."""
+"""Warnings about an appeal's procedure, such as a late filing or an incomplete hearing."""
 
 from calendar import monthrange
 from collections.abc import Sequence
@@ -14,13 +14,13 @@ from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import ENDINGS, Appeal, AppealEvent, EventKind, OutcomeKind, RequestStatus
 from nerima_core.common.wareki import format_date
 
-TIME_TO_REPLY = timedelta(weeks=3)  # no source says how long a 相当の期間 is; the writer may change the day
+TIME_TO_REPLY = timedelta(weeks=3)  # no source defines 相当の期間 (a reasonable period); editable
 _DAY = timedelta(days=1)
 _ARTICLES = {DEFENCE_TOLD: "第29条第5項", CONCLUSION_TOLD: "第41条第3項"}
 
 
 def term_end(day: date, months: int) -> date:
-    """The last day of a term of months that begins on the day after `day`, moved past closed days."""
+    """Return the last day of a period of `months` that begins on the day after `day`, moved past closed days."""
     first = day + _DAY
     year, month = divmod(first.year * 12 + first.month - 1 + months, 12)
     length = monthrange(year, month + 1)[1]
@@ -29,7 +29,10 @@ def term_end(day: date, months: int) -> date:
 
 
 def lateness(appeal: Appeal) -> str:
-    """A sentence where it was filed after the terms of 行政不服審査法第18条; 不作為 has none."""
+    """Return a warning if the appeal was filed after the time limits of 行政不服審査法第18条, else "".
+
+    An appeal against inaction (不作為) has no time limit.
+    """
     if appeal.outcome is None:
         return ""
     appeal.outcome.case = appeal.case
@@ -42,7 +45,7 @@ def lateness(appeal: Appeal) -> str:
         (decision.decided_on, 12, "決定の日の翌日から1年"),
         (told_on, 3, "決定を通知した日の翌日から3か月"),
     ):
-        # No month is shorter, so an appeal in good time costs no query.
+        # No month is shorter than 28 days, so a timely appeal needs no query for closed days.
         if (
             since
             and since + 28 * months * _DAY < appeal.filed_on
@@ -56,18 +59,21 @@ def lateness(appeal: Appeal) -> str:
 
 
 def last_of(events: Sequence[AppealEvent], *kinds: EventKind) -> AppealEvent | None:
-    """The latest event of these kinds."""
+    """Return the last of the `events` that has one of the `kinds`, or None."""
     return next((one for one in reversed(events) if one.kind in kinds), None)
 
 
 def open_order(events: Sequence[AppealEvent]) -> AppealEvent | None:
-    """The 補正命令 that is yet to be answered."""
+    """Return the order to correct the appeal (補正命令) that is still unanswered, or None."""
     last = last_of(events, EventKind.ORDER, EventKind.CORRECTED)
     return last if last and last.kind == EventKind.ORDER else None
 
 
 def open_oral_hearing(events: Sequence[AppealEvent]) -> AppealEvent | None:
-    """Return the application that is yet to be met, or the event that has set its day as `due_on`."""
+    """Return the latest event of an oral hearing that is still to be held, or None.
+
+    This is the application for the hearing, or the event that scheduled it for its `due_on`.
+    """
     pending_kinds = (EventKind.ORAL_ASKED, EventKind.ORAL_SET)
     last = last_of(events, *pending_kinds, EventKind.ORAL_HELD, EventKind.ORAL_DROPPED)
     return last if last and last.kind in pending_kinds else None
@@ -80,7 +86,9 @@ def owes_forwarding(appeal: Appeal) -> bool:
 
 
 def last_day_of_hearing(appeal: Appeal) -> date:
-    """Of its events and the papers that were sent in it; failing those, of the filing."""
+    """Return the latest date of the hearing's events and of the letters sent in it, or else the appeal's
+    filing date.
+    """
     sent = appeal.parties.standing().values_list("order_told_on", DEFENCE_TOLD, CONCLUSION_TOLD)
     events = appeal.events.standing().exclude(kind__in=OUTSIDE_THE_HEARING)
     days = [*events.values_list("happened_on", flat=True), *(day for row in sent for day in row)]
@@ -88,7 +96,7 @@ def last_day_of_hearing(appeal: Appeal) -> date:
 
 
 def pending(appeal: Appeal, on: date) -> list[str]:
-    """What the hearing still waits for on a day, a sentence each."""
+    """Return a sentence for each matter that is still pending in the appeal's hearing on the day `on`."""
     events, found = prefetches.of(appeal, "appeal_events"), []
     if open_application(appeal):
         found.append("執行停止の申立てに対する決定をしていません（行政不服審査法第25条第7項）。")
@@ -106,7 +114,7 @@ def pending(appeal: Appeal, on: date) -> list[str]:
 
 
 def why_moot(appeal: Appeal) -> str:
-    """A sentence where the office has since done what the requester's appeal asks for; else empty."""
+    """Return a message if the office has since done what the requester's appeal demands, else ""."""
     if appeal.ruled_on or appeal.is_by_third_party:
         return ""
     if appeal.outcome is None:
@@ -124,7 +132,7 @@ def why_moot(appeal: Appeal) -> str:
 
 
 def omissions(appeal: Appeal, on: date) -> list[str]:
-    """What a ruling on the merits would pass over, a sentence each; for an appeal that is not ruled upon."""
+    """Return a sentence for each hearing step that a ruling on the merits would skip. For appeals without a ruling."""
     unsent = {name for party in parties_of(appeal) for name in owed(party) if getattr(party, name) is None}
     sentences = [
         f"「{NOTICES[name]}」が未了です（行政不服審査法{article}）。"

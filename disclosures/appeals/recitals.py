@@ -1,4 +1,4 @@
-"""What a 裁決書 recites of the case: its course, what the parties put forward, and what is left to sue over."""
+"""Builds the recitals of a written ruling (裁決書): the procedure, the submissions, and what can still be sued over."""
 
 from collections.abc import Iterator, Mapping
 from datetime import date
@@ -38,7 +38,10 @@ _DECIDED_AGAIN = "取り消した部分については、実施機関がこの�
 
 
 def facts_of(appeal: Appeal, *, names_parts: bool) -> Mapping[str, str]:
-    """Return the texts by their placeholders. They read the same before and after the 決裁 of the ruling."""
+    """Return the recitals of a written ruling, keyed by placeholder name.
+
+    They are the same before and after the ruling's approval (決裁).
+    """
     course = sorted(_course(appeal), key=itemgetter(0))
     return {
         "appeal_course": "\n".join(f"・{format_date(day)}　{sentence}" for day, sentence in course),
@@ -75,9 +78,10 @@ def _submissions(appeal: Appeal) -> Iterator[str]:
 
 
 def later_decisions(appeal: Appeal, *, names_parts: bool) -> str:
-    """Name each decision that revised the appealed one during the appeal, or that ended the 不作為.
+    """Return a text that lists each decision that revised the appealed one, or ended the inaction (不作為), before the
+    ruling.
 
-    `names_parts`: with what each has opened or withheld, which a third party is not told.
+    With `names_parts` it also lists what each newly disclosed or withheld, which a third party must not see.
     """
     return "\n".join(_later_decisions(appeal, names_parts))
 
@@ -98,7 +102,10 @@ def _later_decisions(appeal: Appeal, names_parts: bool) -> Iterator[str]:
 
 
 def _upheld_decision(appeal: Appeal) -> str:
-    """Name what the ruling leaves of the decision, for the advice on 行政事件訴訟法第14条第3項."""
+    """Return a phrase for what the ruling leaves in force of the decision, or "" if nothing.
+
+    It is used in the advice on suing under 行政事件訴訟法第14条第3項.
+    """
     if appeal.outcome_id is None:
         return ""
     if appeal.ruling == Ruling.REJECTED:

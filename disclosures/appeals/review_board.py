@@ -1,4 +1,4 @@
-"""The name of the 審査会, which a municipality that began with the eight questions is asked at its first appeal."""
+"""Prompts for the review board's (審査会) name at the first appeal, if the municipality used the short first set-up."""
 
 from django import forms
 from django.db import transaction

@@ -1,4 +1,6 @@
-"""What an appeal requires: when a 諮問 is needed, what may be decided after the ruling, and what is still open."""
+"""The legal rules of an appeal: when a consultation (諮問) is needed, what may follow the ruling, and what is
+outstanding.
+"""
 
 from collections.abc import Collection
 from copy import copy
@@ -43,15 +45,17 @@ NOTICES = {
 IN_THE_PROCEEDINGS = (PartyRole.APPELLANT, PartyRole.PARTICIPANT)
 UPHOLDING = (Ruling.UPHELD, Ruling.PARTLY_UPHELD)
 FULL_GRANT_ONLY = "審査会の答申を経ずに認容したときは、請求の全部に応じる決定に限られます（法第105条第1項）。"
-_NO_RESULTS = (OutcomeKind.TRANSFERRED, OutcomeKind.REVOKED)  # no decision of the same kind follows these
+_NO_RESULTS = (OutcomeKind.TRANSFERRED, OutcomeKind.REVOKED)  # no new decision of the same kind follows these
 _WON = Q(ruling__in=UPHOLDING, is_by_third_party=False, outcome__isnull=False)
-# A closing on the day of the filing came first, even where the ruling is of that day too.
+# A closing dated on the filing day counts as earlier than the appeal, even if the ruling has that date too.
 NOT_CLOSED_SINCE = Q(case__closed_on=None) | Q(case__closed_on__lt=F("ruled_on")) | Q(case__closed_on=F("filed_on"))
 DECEASED_PARTY = Q(case__death_known_on__isnull=False, third_party=None, name="")
 
 
 def objectors(appeal: Appeal) -> list[ThirdParty]:
-    """Who sent a 反対意見書 about the data of the appeal, whether or not the decision discloses it."""
+    """Return the third parties who objected in writing (反対意見書) about the appeal's data, whether
+    disclosed or not.
+    """
     rows = [row for row in prefetches.standing(appeal.case, "third_parties") if row.opposes]
     return [
         row
@@ -63,7 +67,10 @@ def objectors(appeal: Appeal) -> list[ThirdParty]:
 
 
 def why_consultation_is_needed(appeal: Appeal, ruling: Ruling, *, grants_all: bool) -> str:
-    """A sentence; empty in the cases of 法第105条第1項各号, and for an appeal that was withdrawn."""
+    """Return a message saying why this ruling requires consulting the review board first.
+
+    Returns "" in the cases of 法第105条第1項各号, and for a withdrawn appeal.
+    """
     if ruling in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):
         return ""
     if ruling != Ruling.UPHELD:
@@ -76,7 +83,7 @@ def why_consultation_is_needed(appeal: Appeal, ruling: Ruling, *, grants_all: bo
 
 
 def as_ruled(appeal: Appeal) -> Appeal:
-    """Return the appeal, or an unsaved copy in which the draft of its ruling is the ruling."""
+    """Return the appeal or, if it has a draft ruling, an unsaved copy that treats the draft as the ruling."""
     if not appeal.draft_ruling:
         return appeal
     planned = copy(appeal)
@@ -85,30 +92,33 @@ def as_ruled(appeal: Appeal) -> Appeal:
 
 
 def overturns(appeal: Appeal) -> bool:
-    """Whether the ruling revokes or changes a decision, so that another has to follow."""
+    """Return whether the appeal's ruling revokes or changes a decision, so that a new decision must follow."""
     return appeal.ruling in UPHOLDING and appeal.outcome is not None and appeal.outcome.kind not in _NO_RESULTS
 
 
 def is_won(appeal: Appeal) -> bool:
-    """Whether it does so for the requester."""
+    """Return whether the appeal is the requester's and its ruling overturns the decision."""
     return overturns(appeal) and not appeal.is_by_third_party
 
 
 def discloses_more(appeal: Appeal) -> bool:
-    """Whether the ruling changes a decision so that the requester gets what was withheld."""
+    """Return whether the ruling overturns a decision on a disclosure request in the requester's favour."""
     return is_won(appeal) and appeal.case.kind == RequestKind.DISCLOSURE
 
 
 def results_after(appeal: Appeal) -> list[OutcomeKind]:
-    """What the requester may be told after the ruling: the decision that was entered, else any that is allowed."""
+    """Return the results that may be notified after the ruling: the one entered, or else all that are allowed."""
     return [OutcomeKind(appeal.new_kind)] if appeal.new_kind else results_allowed(appeal)
 
 
 def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
-    """What may be decided after the ruling. Data that was never examined may still be refused, or not be found."""
+    """Return the results that a new decision may have after the appeal's ruling.
+
+    Data that was never examined may still be refused, or not be found.
+    """
     if appeal.outcome is None or not overturns(appeal):
         return []
-    if appeal.is_by_third_party:  # one that was revoked for its procedure may come out as before
+    if appeal.is_by_third_party:  # after a procedural revocation, the same result is possible
         whole = [OutcomeKind.REFUSED, OutcomeKind.PARTIAL, OutcomeKind.FULL]
         return whole if appeal.ruling == Ruling.UPHELD else [OutcomeKind.PARTIAL]
     if appeal.ruling == Ruling.UPHELD and appeal.reported_on is None:
@@ -121,12 +131,15 @@ def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
 
 
 def corrects() -> Q:
-    """The appeals whose ruling grants a 訂正."""
+    """Return a filter for the appeals whose ruling leads to granting a correction (訂正)."""
     return grants() & Q(case__kind=RequestKind.CORRECTION)
 
 
 def grants() -> Q:
-    """`Decision.corrects` as a condition on appeals, for the lists of requests."""
+    """Return a filter for the appeals whose ruling leads to granting a correction or suspension of use.
+
+    It is the query equivalent of `Decision.corrects`, for lists of requests.
+    """
     told = Letter.objects.issued().filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION)
     accepted = Exists(told.filter(layout_code__endswith=f"-{OutcomeKind.ACCEPTED}"))
     is_examined = Q(outcome__kind__in=(OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED))
@@ -134,9 +147,10 @@ def grants() -> Q:
 
 
 def not_carried_out() -> Q:
-    """The appeals that overturned a decision and that no new notice has followed, nor an execution of what was won.
+    """Return a filter for the appeals whose overturning ruling has not been acted on.
 
-    A request that was closed after the ruling stays as it is.
+    No new decision notice was sent, and what the requester won was not executed. Requests closed after the ruling are
+    excluded.
     """
     told = Letter.objects.sent().filter(appeal=OuterRef("pk"), kind=LetterKind.DECISION)
     # On the day of the ruling itself, an execution may still be that of the first decision.
@@ -149,9 +163,10 @@ def not_carried_out() -> Q:
 
 
 def only_counted() -> Q:
-    """Return the appeals that are kept as a figure of a year before the Act, and in which nothing is left to do.
+    """Return a filter for the appeals from before the Act that are kept only for statistics and need no action.
 
-    Their request is closed, and they have neither a party nor a notified decision, as one that was handled here has.
+    Their request is closed, and unlike appeals handled in this system they have neither a party nor a notified
+    decision.
     """
     return Q(
         ~Exists(AppealParty.objects.filter(appeal=OuterRef("pk"))),
@@ -165,7 +180,10 @@ def only_counted() -> Q:
 
 
 def unserved() -> Q:
-    """The parties who are owed the 裁決書, or word of what it changed. A request closed since stays as it is."""
+    """Return a filter for the parties still to be sent the written ruling (裁決書), or a notice of what it changed.
+
+    If the request was closed after the ruling, only the appellant and participants match.
+    """
     ruled = Q(appeal__is_removed=False, appeal__ruled_on__isnull=False) & ~Q(appeal__ruling=Ruling.WITHDRAWN)
     is_open = Q(case__closed_on=None) | Q(case__closed_on__lt=F("appeal__ruled_on"))
     changed = Q(appeal__ruling__in=UPHOLDING, appeal__outcome__kind__in=SHOWING) & is_open
@@ -175,7 +193,11 @@ def unserved() -> Q:
 
 
 def check_full_grant(case: DisclosureRequest, kind: str, decided_on: date, organs: Collection[Organ]) -> None:
-    """A 不作為 that was upheld without the 審査会 binds the decision of its 実施機関. Raises ValidationError."""
+    """Raise ValidationError if the decision must grant the request in full and `kind` does not.
+
+    An organ (実施機関) is bound to do so once an appeal against its inaction (不作為) was upheld without the review
+    board.
+    """
     if kind in (OutcomeKind.FULL, OutcomeKind.ACCEPTED):
         return
     rows = [one for one in prefetches.standing(case, "appeals") if not (one.outcome_id or one.reported_on)]
@@ -185,7 +207,7 @@ def check_full_grant(case: DisclosureRequest, kind: str, decided_on: date, organ
 
 
 def parties_of(appeal: Appeal) -> list[AppealParty]:
-    """Its parties, the appellant first, each with the appeal and the request at hand."""
+    """Return the appeal's parties, the appellant first, with their appeal and request already loaded."""
     rows = prefetches.of(appeal, "appeal_parties")
     for row in rows:
         if row.third_party is not None:
@@ -194,13 +216,16 @@ def parties_of(appeal: Appeal) -> list[AppealParty]:
 
 
 def first_served(appeal: Appeal) -> AppealParty | None:
-    """Whose 謄本 goes to 決裁 with a draft of the ruling; None where nobody is left to serve."""
+    """Return the party whose certified copy (謄本) is approved together with the draft ruling.
+
+    Returns None if no party is left to serve.
+    """
     is_alive = appeal.case.death_known_on is None
     served = (one for one in parties_of(appeal) if one.role in IN_THE_PROCEEDINGS)
     return next((one for one in served if is_alive or not one.is_requester), None)
 
 
 def rulings_on(outcome: Outcome) -> list[Appeal]:
-    """The appeals against a decision that were ruled upon."""
+    """Return the appeals against the decision that have a ruling."""
     rows = prefetches.standing(outcome.case, "appeals")
     return [row for row in rows if row.outcome_id == outcome.pk and row.ruled_on]

@@ -1,7 +1,7 @@
-"""Documents are looked for again after a ruling has quashed a decision.
+"""Handles documents found in a new search after a ruling has overturned a decision.
 
-They are tied to that decision like its own documents, so that the decision after the ruling, the redaction and the
-handing over find them. `Document.found_after` keeps them out of what the quashed decision says.
+They are linked to that decision like its own documents, so that the new decision, the redaction and the handover find
+them. `Document.found_after` keeps them out of the overturned decision's own content.
 """
 
 from collections.abc import Iterator, Sequence
@@ -23,7 +23,7 @@ from nerima_core.organization.municipality import organ_name
 
 
 def redeciding(case: DisclosureRequest) -> Appeal | None:
-    """Return the appeal that the requester has won, until the decision after its ruling is made."""
+    """Return the appeal that the requester has won and that still awaits its new decision, or None."""
     if case.status != RequestStatus.DECIDED:
         return None
     for appeal in filter(is_won, prefetches.standing(case, "appeals")):
@@ -34,7 +34,9 @@ def redeciding(case: DisclosureRequest) -> Appeal | None:
 
 
 def ties(case: DisclosureRequest) -> dict[str, Model | None]:
-    """Return the values that a new document of the request gets."""
+    """Return the field values that link a new document to an overturned decision and its appeal; {} if
+    none is pending.
+    """
     appeal = redeciding(case)
     return {"outcome": appeal.outcome, "found_after": appeal} if appeal else {}
 
@@ -51,7 +53,7 @@ def editable_documents(case: DisclosureRequest) -> list[Document]:
 
 
 def decided(referral: Referral) -> QuerySet:
-    """Return the documents of its answer that a decision has fixed."""
+    """Return the referral's documents that a decision already covers, except those found for a pending new decision."""
     documents = referral.documents.standing().exclude(outcome=None)
     appeal = redeciding(referral.case)
     return documents.exclude(found_after=appeal) if appeal else documents
@@ -63,13 +65,13 @@ def referrals_after(appeal: Appeal) -> list[Referral]:
 
 
 def awaited_referrals(case: DisclosureRequest) -> list[Referral]:
-    """Return those whose answer the decision after a ruling waits for."""
+    """Return the unanswered referrals that the new decision after a ruling is waiting for."""
     appeal = redeciding(case)
     return [referral for referral in referrals_after(appeal) if not referral.answered_on] if appeal else []
 
 
 def proposed_parts(appeal: Appeal) -> list[DecryptedPart]:
-    """Return what was entered as withheld together with the documents that were found after its ruling."""
+    """Return the withheld parts that were entered with the documents found after the appeal's ruling."""
     return [
         DecryptedPart(document, row.opened("part"), row.ground, row.opened("reason"))
         for document in prefetches.standing(appeal.case, "documents")
@@ -79,7 +81,7 @@ def proposed_parts(appeal: Appeal) -> list[DecryptedPart]:
 
 
 def require_own_departments(appeal: Appeal, departments: Sequence[Department]) -> None:
-    """A ruling binds only the 実施機関 whose decision it has quashed. Raises ValidationError."""
+    """Raise ValidationError if a department is outside the organ (実施機関) whose decision the ruling overturned."""
     holders = ResponsibleOrgans(appeal.case)
     organ = holders.of_appeal(appeal)[0]
     for department in departments:
@@ -92,7 +94,10 @@ def require_own_departments(appeal: Appeal, departments: Sequence[Department]) -
 
 @contextmanager
 def revising_documents(appeal: Appeal | None, actor: Actor, action: str) -> Iterator[None]:
-    """Ask for a drafted decision again if its documents change, so that none is disclosed without a verdict."""
+    """Wrap changes to the documents found after a ruling, and clear the drafted decision's result if they differ.
+
+    The result must then be chosen again, so that no document is disclosed without a verdict.
+    """
     if appeal is None or not appeal.has_draft:
         yield
         return

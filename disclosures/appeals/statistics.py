@@ -1,4 +1,4 @@
-"""裁決の状況: what became of the appealed decisions. The tables of a year go on counting the first decision."""
+"""Statistics on what became of appealed decisions (裁決の状況). The yearly tables still count the original decision."""
 
 from collections import Counter
 from datetime import date
@@ -18,7 +18,7 @@ def appeal_years() -> set[int]:
 
 
 def results_after_appeal(year: int) -> list[tuple[str, str, str, int]]:
-    """The first decision, the ruling, the result after it, and how many; of the rulings of a fiscal year."""
+    """Count a fiscal year's rulings, as rows of (original decision, ruling, result after the ruling, count)."""
     days = (fiscal_year.first_day(year), fiscal_year.last_day(year))
     rows = (
         Appeal.objects.standing().filter(ruled_on__range=days).select_related("case", "outcome__case", "filed_against")
@@ -35,13 +35,15 @@ def _words(appeal: Appeal, *, has_others: bool) -> tuple[str, str, str]:
     kind = appeal.outcome.kind
     if overturns(appeal):
         kind = new_kind_of(appeal)
-    elif appeal.outcome.is_replaced or has_others:  # only these cost queries
+    elif appeal.outcome.is_replaced or has_others:  # only these cases need queries
         kind = _kind_in_force(appeal.outcome, appeal.ruled_on or date.max)
     result = result_words(appeal.outcome, kind) if kind else "未決定"
     return first, appeal.get_ruling_display(), result
 
 
 def _kind_in_force(outcome: Outcome, day: date) -> str:
-    """Follow the office's own revisions. After a 職権取消し alone, nothing is decided."""
+    """Return the result in force on `day` after the office's own revisions; "" after a revocation
+    (職権取消し) alone.
+    """
     decision = decision_in_force(last_revision(outcome, day), day)
     return "" if decision.kind == OutcomeKind.REVOKED else decision.kind

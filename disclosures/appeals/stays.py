@@ -1,4 +1,7 @@
-"""執行停止 (行政不服審査法第25条): while a third party's appeal is heard, the 審査庁 may forbid the disclosure."""
+"""Stays of execution (執行停止, 行政不服審査法第25条).
+
+While a third party's appeal is heard, the reviewing authority (審査庁) may forbid the disclosure.
+"""
 
 from datetime import date
 from typing import NamedTuple
@@ -15,19 +18,22 @@ STAY_DECISIONS = (EventKind.STAY, EventKind.STAY_REFUSED)
 
 
 class Stay(NamedTuple):
-    """It holds from the day of its `order` until the day before `ended_on`: of its lifting, or the appeal's end."""
+    """A stay of execution (執行停止), in force from the day of its `order` until the day before `ended_on`.
+
+    `ended_on` is the day on which the stay was lifted or the appeal ended, and None while it lasts.
+    """
 
     order: AppealEvent
     ended_on: date | None
     is_lifted: bool = False
 
     def holds_on(self, day: date) -> bool:
-        """Whether nothing may be disclosed on that day."""
+        """Return whether the stay is in force on `day`, so that nothing may be disclosed."""
         return bool(self.order.happened_on <= day < (self.ended_on or date.max))
 
 
 def stays_in(appeal: Appeal) -> list[Stay]:
-    """In their order."""
+    """Return the stays of execution ordered in the appeal, oldest first. Only a third party's appeal has any."""
     if not appeal.is_by_third_party:
         return []
     found: list[Stay] = []
@@ -40,23 +46,23 @@ def stays_in(appeal: Appeal) -> list[Stay]:
 
 
 def last_stay(appeal: Appeal) -> Stay | None:
-    """The one that its notices tell of."""
+    """Return the appeal's latest stay of execution, or None. The stay notices refer to this one."""
     return next(reversed(stays_in(appeal)), None)
 
 
 def is_stayed(appeal: Appeal) -> bool:
-    """Whether a stay in this appeal holds now."""
+    """Return whether the appeal has a stay of execution that has not ended."""
     return any(stay.ended_on is None for stay in stays_in(appeal))
 
 
 def open_application(appeal: Appeal) -> AppealEvent | None:
-    """Return the application for a stay that is yet to be decided."""
+    """Return the appeal's undecided application for a stay of execution, or None."""
     events = _since_application(appeal)
     return events[0] if events and not any(event.kind in STAY_DECISIONS for event in events) else None
 
 
 def owes_answer(appeal: Appeal) -> bool:
-    """Return whether the applicant has yet to be told how the application was decided."""
+    """Return whether an application for a stay has been decided but the applicant has not been notified yet."""
     kinds = {event.kind for event in _since_application(appeal)}
     return not kinds.isdisjoint(STAY_DECISIONS) and EventKind.STAY_ANSWERED not in kinds
 
@@ -68,7 +74,10 @@ def _since_application(appeal: Appeal) -> list[AppealEvent]:
 
 
 def third_party_appeals(outcome: Outcome) -> list[Appeal]:
-    """Those against a decision, or against one that it has replaced: an appeal goes on against the changed decision."""
+    """Return the third parties' appeals against the decision, or against any decision that it replaced.
+
+    An appeal continues against the changed decision.
+    """
     appeals = [one for one in prefetches.standing(outcome.case, "appeals") if one.is_by_third_party]
     keys, earlier = {outcome.pk}, outcome
     while appeals and earlier.earlier and earlier.revision != Revision.SUPPLEMENT:
@@ -78,17 +87,20 @@ def third_party_appeals(outcome: Outcome) -> list[Appeal]:
 
 
 def is_contested(outcome: Outcome) -> bool:
-    """Whether a third party's appeal against it is pending."""
+    """Return whether a third party's appeal against the decision is pending."""
     return any(one.ruled_on is None for one in third_party_appeals(outcome))
 
 
 def stays_of(outcome: Outcome) -> list[Stay]:
-    """Of all those appeals."""
+    """Return the stays of execution in all third-party appeals against the decision."""
     return [stay for appeal in third_party_appeals(outcome) for stay in stays_in(appeal)]
 
 
 def require_no_execution(appeal: Appeal) -> None:
-    """Raise DomainError where a disclosure would lie within one of its stays; one on the first day came before it."""
+    """Raise DomainError if a recorded disclosure falls within one of the appeal's stays.
+
+    A disclosure on the stay's first day counts as having come before it.
+    """
     for stay in stays_in(appeal):
         for row in appeal.case.executions.standing().filter(executed_on__gt=stay.order.happened_on):
             if stay.holds_on(row.executed_on) and appeal in third_party_appeals(row.outcome):
@@ -99,6 +111,9 @@ def require_no_execution(appeal: Appeal) -> None:
 
 
 def last_day_to_apply(outcome: Outcome, told_on: date) -> date | None:
-    """申出の期限 of a disclosure. A stay suspends it, and the days count again from the end of the stay."""
+    """Return the deadline (申出の期限) to apply for a disclosure notified on `told_on`.
+
+    Returns None while a stay is in force. The period starts again when the stay ends.
+    """
     ends = [stay.ended_on for stay in stays_of(outcome)]
     return None if None in ends else application_deadline(policy_of(outcome.case), max([told_on, *filter(None, ends)]))

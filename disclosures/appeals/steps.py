@@ -30,7 +30,10 @@ _NAMED = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.RULING)
 
 
 def appeals(progress: RequestProgress) -> Iterator[Step]:
-    """Those of each appeal; of several, with its number."""
+    """Yield the case page steps of all the request's appeals.
+
+    If there are several, each title has the appeal's number.
+    """
     courses = [list(_steps(progress, appeal)) for appeal in progress.appeals]
     next_steps = [current_step(course) for course in courses]
     has_work = any(step and not step.wait for step in next_steps)
@@ -51,7 +54,7 @@ def _steps(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     yield from _stay(progress, appeal)
     yield from hearing_steps.stay_application(progress, appeal)
     moot, hearing = why_moot(appeal), list(_hearing(progress, appeal))
-    if moot or (appeal.draft_ruling and not appeal.reported_on):  # a ruling without the 審査会 is next
+    if moot or (appeal.draft_ruling and not appeal.reported_on):  # a ruling without the review board comes next
         hearing = [_aside(step) for step in hearing]
     yield from hearing
     if appeal.ruled_on:
@@ -69,12 +72,17 @@ def _steps(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
 
 
 def _effect(appeal: Appeal) -> str:
-    """Name no day, because the record has only that of the posting, not of the arrival."""
+    """Return a note that the ruling takes effect when it is served, or "" for a withdrawn appeal.
+
+    It gives no date, because only the day of posting is recorded, not the day of arrival.
+    """
     return "" if appeal.is_withdrawn else "　効力は、裁決書の送達により生じます。"
 
 
 def _aside(step: Step, is_aside: bool = True) -> Step:
-    """It can still be taken, but is not the next one."""
+    """Return the step marked optional if `is_aside` and it is not done, so that it stays available but
+    is not the next.
+    """
     return replace(step, optional=True) if is_aside and not step.done else step
 
 
@@ -90,7 +98,10 @@ def _stay(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
 
 
 def _hearing(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
-    """Each letter begins from the one before it, so it is not next while that one awaits its 決裁."""
+    """Yield the steps of the appeal's hearing, from a correction order to the notice of its conclusion.
+
+    Each letter is drafted from the previous one, so it is not the next step while that one awaits approval (決裁).
+    """
     orders = list(_notices(progress, appeal, LetterKind.ORDER))
     is_mended = not (orders and open_order(prefetches.of(appeal, "appeal_events")))
     yield from (_aside(step, is_mended) for step in orders)
@@ -106,13 +117,18 @@ def _hearing(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
         yield Step("審理の経過", optional=True, note=note, button=button)
     if appeal.consulted_on or not appeal.ruled_on:
         yield from (_aside(step, blocking_step(defences) is not None) for step in _consultation(progress, appeal))
-    # The Act fixes no order between the 終結 and the 諮問, so it leads only once the ruling is next.
+    # The Act fixes no order between concluding the hearing (終結) and the consultation (諮問), so the conclusion
+    # becomes a required step only once the ruling is next.
     for step in _notices(progress, appeal, LetterKind.CONCLUSION):
         yield step if step.done else replace(step, optional=not appeal.reported_on, note=waits or step.note)
 
 
 def _waits(progress: RequestProgress, appeal: Appeal, *expected: Expected) -> Iterator[Step]:
-    """The office need not wait for a party: a paper that it has begun leads, and then the wait for the 審査会."""
+    """Yield a step for each of the appeal's pending events of the `expected` kinds.
+
+    The office need not wait for a party: a letter in progress takes precedence, and so does the wait for the review
+    board.
+    """
     is_with_board = bool(appeal.consulted_on and not appeal.reported_on)
     for wait in waits_of(appeal, progress.today):
         if wait.expected in expected:
@@ -122,7 +138,10 @@ def _waits(progress: RequestProgress, appeal: Appeal, *expected: Expected) -> It
 
 
 def _draft_ruling(progress: RequestProgress, appeal: Appeal, *, waits: bool) -> Iterator[Step]:
-    """`waits`: a notice of the hearing has yet to leave, which it cannot after the ruling."""
+    """Yield the steps for a draft ruling: its written ruling (裁決書), and the new decision that accompanies it.
+
+    `waits` means that a hearing notice is still unsent. It goes first, because it cannot be sent after the ruling.
+    """
     links = progress.links("案を修正", "rule_appeal", appeal.pk)
     yield Step("裁決の案の作成", done=True, note="裁決書の決裁の日が、裁決した日になります。", links=links)
     for subject in progress.subjects(LetterKind.RULING, appeal=appeal):
@@ -137,7 +156,9 @@ def _draft_ruling(progress: RequestProgress, appeal: Appeal, *, waits: bool) -> 
 
 
 def _companion(progress: RequestProgress, title: str, subject: Subject) -> Iterator[Step]:
-    """A draft that shares another letter's 決裁 is never the next step before that letter."""
+    """Yield an optional step for a draft that shares another letter's approval (決裁), so that it never precedes that
+    letter.
+    """
     if draft := progress.letter(subject, PaperStatus.DRAFT):
         note = f"{LetterKind(LEADS[draft.kind]).label}と併せて決裁を受け、その後に発出します。"
         yield Step(
@@ -153,7 +174,7 @@ def _after_the_end(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     notices = _notices(progress, appeal, LetterKind.RULING, LetterKind.CHANGE_TOLD)
     yield from sorted(notices, key=lambda step: step.wait is not None)
     told, decision = list(_notices(progress, appeal, LetterKind.RULING_TOLD)), list(_new_decision(progress, appeal))
-    # A third party is told at once, so before the requester's letter is.
+    # A third party is notified at once, so that step comes before the requester's letter.
     yield from (*(step for step in decision if step.done), *told, *(step for step in decision if not step.done))
     if (stay := last_stay(appeal)) and not stay.is_lifted:
         yield from _notices(progress, appeal, LetterKind.STAY_ENDED)
@@ -187,7 +208,7 @@ def _notices(progress: RequestProgress, appeal: Appeal, *kinds: LetterKind) -> I
             if kind == LetterKind.CONSULTATION_TOLD and not appeal.consulted_on:
                 yield from _companion(progress, title, subject)
                 continue
-            is_owed_again = kind in REPEATED and getattr(party, field) is None  # an earlier one may be out
+            is_owed_again = kind in REPEATED and getattr(party, field) is None  # an earlier notice may have been sent
             step = progress.letter_step(
                 title,
                 subject,
@@ -203,7 +224,7 @@ def _notices(progress: RequestProgress, appeal: Appeal, *kinds: LetterKind) -> I
 
 
 def _service(progress: RequestProgress, step: Step, letter: Letter | None, party: AppealParty) -> Step:
-    """Return the step of a 裁決書 that has yet to reach the party, by post or by public notice."""
+    """Return the step for a written ruling (裁決書) that has yet to reach the party, by post or by public notice."""
     if letter and letter.stage == UNDELIVERED:
         step = _resending(progress, step, letter, party)
     if wait := public_notice_wait(party):
@@ -253,7 +274,10 @@ def _is_searched(progress: RequestProgress, appeal: Appeal) -> bool:
 
 
 def _decision_to_enter(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
-    """A quashed decision that named no documents leaves them to be found first."""
+    """Yield the steps for entering the new decision after a ruling.
+
+    If the overturned decision identified no documents, a search for them comes first.
+    """
     title = "裁決に基づく決定"
     if searches.awaited_referrals(progress.case):
         yield Step(title)
@@ -268,7 +292,11 @@ def _decision_to_enter(progress: RequestProgress, appeal: Appeal) -> Iterator[St
 
 
 def _new_decision(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
-    """Where the ruling allows several results, or parts may be withheld, the decision is entered before its letter."""
+    """Yield the steps for the new decision after an overturning ruling, and for its notice.
+
+    If the ruling allows several results, or parts may be withheld, the decision is entered before its letter is
+    drafted.
+    """
     if appeal.outcome is None or not overturns(appeal):
         return
     title, subjects = "裁決に基づく決定の通知", progress.subjects(LetterKind.DECISION, appeal=appeal)

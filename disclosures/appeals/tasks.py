@@ -1,4 +1,4 @@
-"""The rows that appeals have on the home: what the office has to do, or whom it waits for."""
+"""Home page tasks for appeals: what the office must do, or whom it is waiting for."""
 
 from datetime import date
 from typing import Any
@@ -32,7 +32,10 @@ _LAST_EVENTS = Appeal.objects.standing().filter(case=OuterRef("pk")).values(day=
 
 
 class StaysToDecide(TaskSource):
-    """The law sets no day, but asks for a prompt decision (行政不服審査法第25条第7項)."""
+    """Tasks for undecided applications for a stay of execution (執行停止).
+
+    The law sets no deadline, but requires a prompt decision (行政不服審査法第25条第7項).
+    """
 
     code = "stay_applications"
     title = "決定していない執行停止の申立て"
@@ -66,7 +69,10 @@ class StaysToDecide(TaskSource):
 
 
 class AppealsUnderWay(TaskSource):
-    """A request that is not decided yet is left out, because its appeal is among its own steps."""
+    """Tasks for requests with an unfinished appeal.
+
+    A request whose decision deadline is still running is left out, because its own task covers the appeal.
+    """
 
     code = "appeals"
     title = "処理中の審査請求"
@@ -86,14 +92,17 @@ class AppealsUnderWay(TaskSource):
         return decided.filter(pk__in=open_appeals().values("case"))
 
     def read(self, rows: QuerySet) -> QuerySet:
-        """An appeal that was only received waits for nobody, so its rows need not be read."""
+        """Annotate each request with `has_begun`: whether any of its appeals may have gone beyond being received.
+
+        An appeal that was only received awaits nobody, so its related rows need not be loaded.
+        """
         has_begun = Q(consulted_on__isnull=False) | Q(letters__isnull=False) | Q(events__isnull=False)
         has_begun |= Q(parties__defence_told_on__isnull=False) | Q(ruled_on__isnull=False) | ~Q(draft_ruling="")
-        has_begun |= Q(outcome=None) | Q(filed_against__isnull=False)  # these may have lost their object
+        has_begun |= Q(outcome=None) | Q(filed_against__isnull=False)  # these may have become moot
         return super().read(rows.annotate(has_begun=Exists(Appeal.objects.filter(has_begun, case=OuterRef("pk")))))
 
     def tasks(self, items: list[Any]) -> list[Task]:
-        # A request that is open again has a decision to make, whatever its appeal waits for.
+        # A reopened request needs a decision, whatever its appeal is waiting for.
         begun = [case for case in items if case.has_begun and case.status != RequestStatus.OPEN]
         prefetches.prefetch(begun, "appeals", "appeal_parties", "appeal_events", "letters", "outcomes")
         prefetches.prefetch(list(filter(searches.redeciding, begun)), "referrals")
@@ -114,7 +123,7 @@ def open_appeals() -> QuerySet:
 
 
 def _fields_of_row(case: DisclosureRequest, appeals: list[Appeal], today: date) -> dict[str, Any]:
-    """Return what the office has to do in these open appeals, or else whom they wait for."""
+    """Return the Task fields for the request's open appeals: the office's next action, or else what it awaits."""
     waits: list[AppealWait] = []
     if not any(map(unsent_notices, appeals)) and (referrals := searches.awaited_referrals(case)):
         due_on = min(referral.due_on for referral in referrals)

@@ -38,7 +38,10 @@ from nerima_core.web.error_handling import errors_to_message
 
 @dataclass(frozen=True)
 class ShownParty:
-    """A party as the page shows it; `notices`: each that is owed, with the day on which it went out."""
+    """A party to an appeal, prepared for display.
+
+    `notices` has the label of each required notice, with the day on which it was sent or None.
+    """
 
     row: AppealParty
     name: str
@@ -48,7 +51,10 @@ class ShownParty:
 
 @dataclass(frozen=True)
 class ShownDecision:
-    """The decision after a ruling; the texts for whoever reads."""
+    """The decision after a ruling, prepared for display.
+
+    Its lists are empty for users who may not read the case's texts.
+    """
 
     words: str
     is_editable: bool
@@ -59,7 +65,11 @@ class ShownDecision:
 
 @dataclass(frozen=True)
 class ShownAppeal:
-    """An appeal as the page shows it; `earliest`: the first day of an execution after its ruling, and why."""
+    """An appeal, prepared for display on its request's page.
+
+    `earliest` is the first day on which disclosure is allowed after the ruling, with the article that requires the
+    wait.
+    """
 
     row: Appeal
     claim: str
@@ -77,7 +87,10 @@ class ShownAppeal:
 
 
 def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
-    """The standing appeals; texts and names for whoever `reads`."""
+    """Return the request's active appeals, prepared for display.
+
+    Texts and names are decrypted only if `reads` is true.
+    """
     found = []
     for row in prefetches.standing(case, "appeals"):
         theirs = parties_of(row)
@@ -122,9 +135,12 @@ class FileAppealView(ReviewBoardMixin, RowFormView):
 
     @transaction.atomic
     def perform(self, form: Any) -> Any:
-        """A late appeal is received all the same: only a ruling dismisses it."""
+        """File the appeal, with any application for a stay, and warn if it is late.
+
+        A late appeal is still received, because only a ruling can dismiss it.
+        """
         appeal = cast(Appeal, super().perform(form))
-        if form.cleaned_data.get("asks_stay") and not appeal.events.exists():  # a second click finds it entered
+        if form.cleaned_data.get("asks_stay") and not appeal.events.exists():  # avoids a duplicate on resubmission
             hearing.record_appeal_event(
                 appeal, kind=EventKind.STAY_ASKED, happened_on=appeal.filed_on, on=self.today, actor=self.user
             )
@@ -312,7 +328,7 @@ class ReportAppealView(RowFormView):
 @confidential
 @require_GET
 def appeal_report_pdf(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """答申書のダウンロード. An uploaded PDF is saved, never shown in the browser."""
+    """Download the review board's opinion (答申書). The uploaded PDF is sent as an attachment, never shown inline."""
     case = find_request(request, "appeal_report_pdf", pk)
     appeal: Any = get_object_or_404(case.appeals.standing().exclude(report_file=None), pk=row)
     with errors_to_message(request):
@@ -331,7 +347,7 @@ class RuleAppealView(RowFormView):
     rows = "appeals"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        if why_moot(self.object):  # a 却下 follows, which needs no hearing
+        if why_moot(self.object):  # a dismissal (却下) follows, which needs no hearing
             return {"warnings": pending(self.object, self.today)}
         return {"warnings": [*filter(None, [lateness(self.object)]), *omissions(self.object, self.today)]}
 
@@ -339,7 +355,10 @@ class RuleAppealView(RowFormView):
         return "裁決の案を保存しました。" if result.draft_ruling else super().get_success_message(result)
 
     def perform(self, form: Any) -> Any:
-        """A warning only: the hearing may have been held on paper, and a 却下 needs none."""
+        """Save the ruling, and warn if hearing steps are missing from the record.
+
+        This is only a warning: the hearing may have been recorded on paper, and a dismissal (却下) needs none.
+        """
         omitted = omissions(self.object, form.cleaned_data["ruled_on"] or self.today)
         appeal = super().perform(form)
         if omitted and form.cleaned_data["ruling"] not in (Ruling.INADMISSIBLE, Ruling.WITHDRAWN):

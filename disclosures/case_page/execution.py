@@ -1,4 +1,4 @@
-"""開示の実施 at the desk: the same button may close the request."""
+"""The case page step that carries out a disclosure (開示の実施), and can close the request in the same submission."""
 
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import awaited_executions

@@ -1,4 +1,4 @@
-"""The forms of the decision and of its letter, arranged for the desk and opened with what is known."""
+"""The case page's forms for a decision and its letter, prefilled with what is already known."""
 
 import json
 import re
@@ -40,30 +40,33 @@ ROW_PREFIXES = ("text_", "line_", "blank_", "purpose_", VALUE)
 _NAMED_AFTER_TEXT = ("text_", "line_", VALUE)
 _EXECUTION, _PURPOSE = "text_execution", "text_purpose"
 _UNUSUAL = ("decided_on", "is_as_wished", "documents", "part", "leaves_rest", "organ", "basis", "unheard")
-_WITHOUT_GROUNDS = {OutcomeKind.ABSENT, OutcomeKind.DISMISSED}  # the phrases are those of the grounds to refuse
-_LINE = re.compile(r"(・?(?:[^　。]{1,24}　)?)(.*)", re.S)  # its label, and what it says
+_WITHOUT_GROUNDS = {OutcomeKind.ABSENT, OutcomeKind.DISMISSED}  # the phrases are only for grounds of refusal
+_LINE = re.compile(r"(・?(?:[^　。]{1,24}　)?)(.*)", re.S)  # a line's label, then its text
 
 
 class NumberForm(ConditionalForm):
-    """文書番号, which is asked before there is a letter."""
+    """A form for the document number (文書番号), which is entered before the letter exists."""
 
     number = forms.CharField(label="文書番号", required=False)
     needed = frozenset({"number"})
 
     @property
     def first_fields(self) -> list[BoundField]:
-        """Without those that stand with the letter."""
+        """The fields shown first, without those that are displayed next to the letter."""
         with_letter = ("number", "checked_titles", *sender_settings.NAMES)
         return [field for field in super().first_fields if field.name not in with_letter]
 
     @property
     def sender_fields(self) -> list[BoundField]:
-        """Of the first letter."""
+        """The sender's fields, such as address and telephone, which appear only until those settings are stored."""
         return [self[name] for name in sender_settings.NAMES if name in self.fields]
 
 
 class DecisionForm(NumberForm, DecideRequestForm):
-    """The decision, asked beside the departments' answers with nothing chosen; all that is unusual is folded away."""
+    """A form for the decision on a request, shown beside the departments' answers.
+
+    No result is preselected, and the rarely used fields are collapsed.
+    """
 
     GROUPS = (
         ("phrase", "", ("phrase",)),
@@ -75,7 +78,10 @@ class DecisionForm(NumberForm, DecideRequestForm):
     def __init__(
         self, data: object, *, initial: dict[str, object], case: DisclosureRequest, on: date, asks_day: bool
     ) -> None:
-        """`asks_day`: there is no 決裁, whose day would be the decision's."""
+        """Set up the form, prefilled from the request's draft decision if there is one.
+
+        `asks_day` includes the decision date field, for when there is no approval (決裁) to supply that date.
+        """
         draft = draft_of(case)
         super().__init__(data, initial=(_values_of(draft) if draft else {}) | initial, case=case, on=on)
         kind = cast(forms.ChoiceField, self.fields["kind"])
@@ -89,7 +95,7 @@ class DecisionForm(NumberForm, DecideRequestForm):
         unusual = (f"{'決定した日、' * asks_day}希望への対応、一部のみの決定など", _UNUSUAL)
         self.SECTIONS = (unusual,)  # type: ignore[assignment]
         self.lists_parts = not (draft and draft.kind in WITHHOLDING) and not under_revision(case)
-        # Every letter offers the other methods, so only a day or electronic data is for the clerk to grant.
+        # Every letter lists the other methods, so the clerk need only confirm a wish for a date or for electronic data.
         self.opens_all = case.wished_on is not None or case.wished_method == Method.ONLINE
         if "is_as_wished" in self.fields and not self.opens_all:
             self.fields["is_as_wished"].initial = "yes"
@@ -99,7 +105,9 @@ class DecisionForm(NumberForm, DecideRequestForm):
             self.fields["reason"].help_text = "応じるときは、その内容も入力します。通知書に記載し、所管課に表示します。"
 
     def titles_to_check(self, draft: Outcome) -> BoundField | None:
-        """Return the boxes for the titles as the previewed draft has them, if its notice needs their check."""
+        """Return the checkbox field for confirming the previewed draft's document titles, or None if no check is
+        needed.
+        """
         documents = [document for document in undecided_rows(draft.case) if draft.covers(document)]
         if not (documents and needs_check(draft.kind, hides_titles=draft.hides_titles)):
             return None
@@ -113,7 +121,7 @@ class DecisionForm(NumberForm, DecideRequestForm):
 
     @property
     def suggested_kind(self) -> OutcomeKind | None:
-        """Return the result that the documents and their parts amount to."""
+        """The result that the request's documents and withheld parts imply, or None if they imply none."""
         if self.case.kind != RequestKind.DISCLOSURE:
             return None
         if self.documents:
@@ -121,7 +129,7 @@ class DecisionForm(NumberForm, DecideRequestForm):
         return OutcomeKind.ABSENT if is_held_by_nobody(self.case) else None
 
     def opinions(self) -> list[tuple[str, str]]:
-        """Return what stands beside the questions: each department's answer, and the parts to withhold."""
+        """Return (label, text) pairs to show beside the form: each department's answer, and the parts to withhold."""
         lines = []
         for referral in prefetches.standing(self.case, "referrals"):
             if referral.answered_on:
@@ -146,9 +154,9 @@ def _values_of(draft: Outcome) -> dict[str, object]:
 
 
 class FoundForm(DocumentsForm):
-    """The undecided documents with their withheld parts. It is bound only where the user has changed them.
+    """A form for the undecided documents and their withheld parts. It is bound only if the user has changed them.
 
-    Where somebody else has changed them since the page was opened, it opens again with theirs: `is_replaced`.
+    If another user has changed them since the page was opened, it shows that version and sets `is_replaced`.
     """
 
     lock = None  # type: ignore[assignment]
@@ -166,7 +174,7 @@ class FoundForm(DocumentsForm):
         self.is_open |= any(says_nothing(part["reason"]) for part in rows["withheld"])
 
     def saved_texts(self) -> dict[str, str]:
-        """Each table as `common.submitted_input` gives what was typed into it."""
+        """Return each table's stored rows as text, in the format that `common.submitted_input` uses for user input."""
         texts = {}
         for table in self.visible_fields():
             names = [column.name for column in _columns(table) if not column.choices]
@@ -180,13 +188,13 @@ def _columns(table: BoundField) -> Sequence[Column]:
 
 
 def _cells(table: BoundField, rows: Sequence[Mapping[str, str]]) -> list[list[str]]:
-    """A text field of one line drops the line ends of its value."""
+    """Return the rows' cell values without line breaks, which a single-line input drops too."""
     return [["".join(row[column.name].splitlines()) for column in _columns(table)] for row in rows]
 
 
 @dataclass(frozen=True)
 class LetterFormRow:
-    """One entry of the letter: what it says, where that came from, and the fields that change it."""
+    """One entry in the letter editor: its label, its text, the text's source, and the fields that change it."""
 
     label: str
     value: str
@@ -196,12 +204,15 @@ class LetterFormRow:
 
     @property
     def is_asked(self) -> bool:
-        """Return whether it has no value yet, so that its fields stand in view under their own labels."""
+        """Whether the entry has no value yet, so that its fields are shown with their own labels."""
         return not self.value
 
 
 class RowsForm(LetterForm):
-    """The letter's editor with a field for each line of 開示の実施. What was not sent keeps its default."""
+    """A letter editor with a field for each line of the section on carrying out the disclosure (開示の実施).
+
+    A field that was not submitted keeps its default.
+    """
 
     def __init__(
         self,
@@ -212,18 +223,23 @@ class RowsForm(LetterForm):
         is_overtaken: bool,
         is_replacement: bool,
     ) -> None:
-        """`is_overtaken`: somebody has saved the letter since it was shown, so what was typed replaces other texts."""
+        """Build the letter's fields, and bind the form to `sent` with defaults for the missing values.
+
+        `is_overtaken` means that someone has saved the letter since it was shown. The user's edits are then matched to
+        the fields by their plain names.
+        """
         words = decrypt_letter(letter)
         self.is_new = stored is None or _EXECUTION not in LetterForm.of(stored) | decrypt_letter(stored).get(
             SET_ASIDE, {}
         )
-        self.is_new |= bool(stored and stored.follows_ruling and not stored.number)  # drafted with its 裁決書
+        self.is_new |= bool(stored and stored.follows_ruling and not stored.number)  # drafted with its written ruling
         self.drafted = {name: "" if text == TO_FILL else text for name, text in LetterForm.of(letter).items()}
         self.lines = self.drafted.get(_EXECUTION, "").splitlines()
         to_fill = [_EXECUTION] if self.lines else []
         super().__init__(words=words, to_fill=to_fill, is_replacement=is_replacement, initial=dict(self.drafted))
         known, names = defaults.Defaults(letter), iter(self.blanks)
-        self.printed = {text: code for code, (_, text) in words.get(FACTS, {}).items()}  # the code of each fact
+        # maps a fact's text to its code
+        self.printed = {text: code for code, (_, text) in words.get(FACTS, {}).items()}
         self.fixed = words.get("fixed", {})
         if self.is_new and self.lines:
             self.printed["{hall}　{office}".format_map(senders_of(letter))] = "office"
@@ -249,7 +265,9 @@ class RowsForm(LetterForm):
         self.data["lock"], self.is_bound = letter.lock, True
 
     def _edited(self, sent: Mapping[str, object]) -> dict[str, str]:
-        """Those texts that differ from the one after which their field is named, by their plain names."""
+        """Return the submitted texts that differ from the draft text they were shown with, keyed by
+        plain field name.
+        """
         edited = {}
         for name, text in ((name, str(text).replace("\r\n", "\n")) for name, text in sent.items()):
             plain = plain_name(name)
@@ -259,7 +277,10 @@ class RowsForm(LetterForm):
         return edited
 
     def add_prefix(self, field_name: str) -> str:
-        """A field is named after the text that it replaces: another decision drafts another text, which then holds."""
+        """Return the field's HTML name, which for a text field ends in a checksum of its draft text.
+
+        If a different decision drafts a different text, the name changes, so the old input does not overwrite it.
+        """
         is_text = field_name.startswith(_NAMED_AFTER_TEXT)
         return _named_after(field_name, self.drafted[field_name]) if is_text else field_name
 
@@ -283,7 +304,7 @@ class RowsForm(LetterForm):
         return blanks.blanks_of(line, keys=values.blank_names(self.words, line))
 
     def clean(self) -> dict[str, object]:
-        """Put the lines and the chosen purposes into their sections."""
+        """Merge the edited lines and the chosen purposes of use into their sections' texts, then validate."""
         given = self.cleaned_data
         if self.lines:
             typed = ((line, given.get(f"line_{place}")) for place, line in enumerate(self.lines))
@@ -297,7 +318,11 @@ class RowsForm(LetterForm):
         return {name: found[name] for name, found in names if name}
 
     def rows(self, gaps: Sequence[Blocker], *, has_all: bool) -> list[LetterFormRow]:
-        """利用目的, the lines of 開示の実施, and every other field with a gap; with `has_all`, each printed section."""
+        """Return the editor's entries: the purpose of use (利用目的), the execution lines (開示の実施), and fields with
+        `gaps`.
+
+        With `has_all`, every printed section is included.
+        """
         given, found = self.cleaned_data, []
         if _PURPOSE in self.fields:
             names = [*(f"purpose_{one.pk}" for one in self.purposes), _PURPOSE]
@@ -331,7 +356,7 @@ def _named_after(name: str, text: str) -> str:
 
 
 def plain_name(name: str) -> str:
-    """Of a field of `RowsForm`, without the text after which it is named."""
+    """Return a `RowsForm` field's HTML name without its checksum suffix."""
     return name.rpartition("_")[0] if name.startswith(_NAMED_AFTER_TEXT) else name
 
 

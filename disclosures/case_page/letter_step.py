@@ -1,4 +1,7 @@
-"""A letter as one form, with its decision and documents. Only a button saves; the preview is of unsaved rows."""
+"""The case page step that edits a letter, with its decision and documents, as one form.
+
+Only a submit button saves. The preview is built from unsaved rows.
+"""
 
 from collections.abc import Iterator
 from copy import copy
@@ -42,12 +45,15 @@ from nerima_core.history.errors import StaleEdit, StalePage
 from nerima_core.web.error_handling import errors_to_form
 from nerima_core.web.service_views import FormStep
 
-KIND = "kind"  # in the desk's query: the decision with which the form opens, whichever step is next
+KIND = "kind"  # query parameter: open the decision form with this result
 _WEAK_REASON = "理由の記載に注意点があります。通知書の欄の注意を確認し、このままでよいときは、もう一度押してください。"
 
 
 class LetterStep(FormStep):
-    """For a `stored` draft or a new letter `about` something; with `decides`, for the decision's draft too."""
+    """A case page step that edits the `stored` draft letter, or a new letter on the subject `about`.
+
+    With `decides` it also edits the draft decision.
+    """
 
     template_name = "disclosures/desk/letter_step.html"
     case: DisclosureRequest
@@ -89,7 +95,10 @@ class LetterStep(FormStep):
 
     @cached_property
     def previewed(self) -> NumberForm:
-        """Until a result is chosen, the preview shows the disclosure that the answers amount to. It is never saved."""
+        """The form from which the preview is built. It is never saved with an assumed result.
+
+        Until a result is chosen, this is a copy with the disclosure that the departments' answers imply.
+        """
         form = self.form
         if not isinstance(form, DecisionForm) or form["kind"].data or form.suggested_kind not in SHOWING:
             return form
@@ -108,7 +117,10 @@ class LetterStep(FormStep):
 
     @cached_property
     def letter(self) -> Letter | None:
-        """As it would be saved, but for its own fields; None where the decision is incomplete or refused."""
+        """The unsaved letter as it would be saved, before the edits to its own fields.
+
+        None if the decision is incomplete or invalid.
+        """
         if all([form.is_valid() for form in self._forms()]):  # noqa: C419  each shows its errors
             with errors_to_form(self.previewed), sender_settings.previewed(self.previewed.cleaned_data):
                 letter = self._unsaved_letter()
@@ -122,13 +134,14 @@ class LetterStep(FormStep):
 
     @transaction.atomic
     def perform(self, form: BaseForm) -> None:
-        # A preview that arrives just before the click is not read, so only a whole page counts as seen.
+        # The user cannot have read a preview that arrived just before the click, so warnings count as seen only after a
+        # full page load.
         if self.letter and (doubts := self._doubts(self.letter)) and self.sent.get("doubts_seen") != doubts:
             raise ValidationError(_WEAK_REASON)
         if self.sender_fields:
             sender_settings.remember_sender(form.cleaned_data, actor=self.user)
         rows = self._rows(letter := self._saved_letter(), self.sent)
-        if not rows.is_valid():  # it is no longer the letter that was validated
+        if not rows.is_valid():  # the letter has changed since it was validated
             raise StalePage
         edits, blanks = rows.arguments(), rows.filled_blanks
         finish_letter(letter, edits, blanks, submits=SUBMIT in self.sent, on=self.today, actor=self.user)
@@ -137,7 +150,7 @@ class LetterStep(FormStep):
         messages.success(self.request, "決裁を依頼しました。" if SUBMIT in self.sent else "保存しました。")
 
     def _doubts(self, letter: Letter) -> str:
-        """A digest of the warnings about the decision's reasons; empty where there are none."""
+        """Return a digest of the warnings about the decision's reasons, or "" if there are none."""
         said = "".join(refusal_reasons.doubts(letter, encrypted_texts.decrypt_letter(letter))) if self.decides else ""
         return said and self.case.key.digest(said.encode())
 
@@ -152,7 +165,7 @@ class LetterStep(FormStep):
         return draft_notice(draft, lock=self.stored.lock if self.stored else None, on=self.today, actor=self.user)
 
     def _unsaved_letter(self) -> Letter:
-        """What `_saved_letter` would give."""
+        """Build the letter that `_saved_letter` would save, without writing anything."""
         if not self.found:
             return copy(self.stored) or preview_letter(self.case, self.about, person_of(self.case), self.paper_day)
         case = preview_documents(self.case, self.found.cleaned_data["found"]) if self.found.is_bound else self.case
@@ -201,7 +214,8 @@ class LetterStep(FormStep):
             "is_assumed": self.previewed is not self.form,
             "twin": with_same_number(LETTERS, letter, {}),
             "rows": entries,
-            # The preview shows a notice's days, place and costs, so they are listed only where one needs attention.
+            # The preview shows a notice's dates, place and costs, so their rows are expanded only if one needs
+            # attention.
             "folds_rows": letter.kind == LetterKind.DECISION and not any(row.is_open for row in entries[1:]),
             "gaps": [one for one in left if one.code != BLANK],
             "warnings": warnings,
@@ -209,14 +223,14 @@ class LetterStep(FormStep):
         }
 
     def _differences(self) -> Iterator[Difference]:
-        """What was typed beside what another user has saved meanwhile."""
+        """Yield each difference between the user's input and what another user has saved meanwhile."""
         saved = {one.html_name: str(one.value() or "") for one in self.opened} if self.is_overtaken else {}
         if self.is_overtaken and self.stored:
             saved |= {plain_name(one.html_name): one.value() for one in self._rows(self.stored, QueryDict())}
         if self.found and self.found.is_replaced:
             saved |= self.found.saved_texts()
         for name, label, text in submitted_input.typed_in(self.sent):
-            # A blank has no field once somebody has filled it.
+            # A blank has no field once someone has filled it in.
             before = saved.get(plain_name(name), "（印刷プレビューのとおり）" if self.is_overtaken else text)
             is_of_table = self.found and name.startswith(f"{self.found.prefix}-")
             if before.split() != text.split() and (not is_of_table or name in saved):
@@ -224,6 +238,8 @@ class LetterStep(FormStep):
 
 
 def appellants_case(appeal: Appeal) -> list[tuple[str, str]]:
-    """What an appeal's letter answers, by its label."""
+    """Return (label, text) pairs for the appeal's claim, its grounds and the review board's opinion, omitting empty
+    ones.
+    """
     said = {"審査請求の趣旨": "claim", "審査請求の理由": "grounds", "答申の要旨": "report_summary"}
     return [(label, text) for label, name in said.items() if (text := appeal.opened(name))]

@@ -1,4 +1,8 @@
-"""「事情が変わったとき」: all that is unusual, in the clerk's words. The permission table says in which state."""
+"""The actions outside a request's usual steps, listed under 「事情が変わったとき」 and worded from the clerk's
+viewpoint.
+
+The permission table decides in which state each is allowed.
+"""
 
 from typing import cast
 
@@ -20,7 +24,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.case_page import OtherAction
 from nerima_core.dispatches.models import UNDELIVERED
 
-# A further decision has no term to extend or to stop.
+# Actions on the decision deadline. A further decision has no deadline to extend or suspend.
 OF_THE_TERM = {"extend_request", "extend_again", "notify_mass", "take_back_extension", "ask_request_correction"}
 
 
@@ -149,7 +153,7 @@ BENDS = (
 
 
 def link_to(action: str, row: Model) -> tuple[str, str]:
-    """The name and the URL of a bend's row."""
+    """Return the label and URL of the link that applies `action` to a referral, party, appeal or decision."""
     if isinstance(row, Referral):
         return row.department.name, reverse(action, args=[row.pk])
     if isinstance(row, AppealParty):

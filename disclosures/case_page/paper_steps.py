@@ -1,4 +1,4 @@
-"""Names the issue and the sending of the desk's letter as steps of their own."""
+"""Shows the issue and the sending of the case page's current letter as separate steps."""
 
 from dataclasses import replace
 from typing import NamedTuple
@@ -27,13 +27,13 @@ _STATES: dict[str, PaperState] = {
 
 
 def paper_state(steps: list[Step]) -> PaperState | None:
-    """Return the state of the present step's letter between its approval and its sending."""
+    """Return the status badge of the current step's letter if it is approved or issued but unsent, else None."""
     step = current_step(steps)
     return _STATES.get(step.paper.stage) if step and step.paper else None
 
 
 def without_barred_sending(steps: list[Step]) -> list[Step]:
-    """Lead to the cancellation of a letter that must not leave, in place of its printing and sending."""
+    """Return the steps, with the current one replaced by a cancellation if its issued letter must not be sent."""
     step = current_step(steps)
     if step is None or step.paper is None or step.paper.stage != Status.ISSUED:
         return steps
@@ -45,7 +45,10 @@ def without_barred_sending(steps: list[Step]) -> list[Step]:
 
 
 def with_paper_steps(steps: list[Step], view: FormStep | None) -> list[Step]:
-    """Show the present step as 発出 with 送付 to follow, or as 送付 after a finished 発出."""
+    """Return the steps with the current letter's step split into issue (発出) and sending (送付).
+
+    The steps are unchanged unless `view` is the form for issuing or for sending.
+    """
     present = current_step(steps)
     if present is None or present.paper is None:
         return steps

@@ -1,4 +1,4 @@
-"""What the first letter needs to know of the municipality: asked beside the letter, and kept as its settings."""
+"""Prompts beside the first letter for the municipality's missing sender details, and stores them as settings."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -25,7 +25,10 @@ NAMES = tuple(_FIELDS)
 
 
 def fields_for(user: User) -> dict[str, forms.Field]:
-    """The head's name may stay unset, so it is asked only along with the others."""
+    """Return form fields for the unset sender details; {} if none are missing or the user may not edit them.
+
+    The name of the municipality's head is optional, so it is requested only along with the others.
+    """
     ours = municipality.current()
     unset = [name for name in ("address", "telephone") if not getattr(ours, name)]
     if not (unset and ours.name and rules.may(user, "edit_organization")):
@@ -37,7 +40,7 @@ def fields_for(user: User) -> dict[str, forms.Field]:
 
 
 def remember_sender(given: Mapping[str, str], *, actor: User) -> None:
-    """Raises NotPermitted, ValidationError."""
+    """Save the entered address, telephone and head's name as settings. Raises NotPermitted or ValidationError."""
     ward = Ward.objects.select_for_update().get()
     if contact := _contact(given):
         for name, text in contact.items():
@@ -51,7 +54,7 @@ def remember_sender(given: Mapping[str, str], *, actor: User) -> None:
 
 @contextmanager
 def previewed(given: Mapping[str, str]) -> Iterator[None]:
-    """Inside the block the municipality has the typed address and telephone."""
+    """Apply the entered address and telephone to the current municipality inside the block, without saving them."""
     ours = municipality.current()
     municipality.remember(replace(ours, **_contact(given)))  # type: ignore[arg-type]
     try:
@@ -61,7 +64,7 @@ def previewed(given: Mapping[str, str]) -> Iterator[None]:
 
 
 def preview_signer(letter: Letter, given: Mapping[str, str]) -> None:
-    """Let an unsaved letter of the municipality's head bear the typed name."""
+    """Add the entered name to an unsaved letter's issuer, if the issuer is the municipality's head."""
     words = decrypt_letter(letter)
     if given.get("head_name") and words["issuer"] == organ_name():
         seal_words(letter, words | {"issuer": f"{words['issuer']}　{given['head_name']}"})

@@ -1,4 +1,4 @@
-"""What the desk's button does with a letter, beyond the services that it calls."""
+"""Services behind the submit button of the case page's letter form."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -28,7 +28,10 @@ def finish_letter(
     on: date,
     actor: User,
 ) -> None:
-    """Save `edits` as `edit_letter` does, and ask for the 決裁. Without 決裁 a complete decision is made now."""
+    """Save `edits` to the letter, store any new settings from `blanks`, and request approval (決裁) if `submits`.
+
+    If approvals are not used, a complete draft decision is finalized at once.
+    """
     letter = drafts.edit_letter(letter, actor=actor, **edits)  # type: ignore[arg-type]
     if settings := new_settings(letter, blanks):
         remember_settings(settings, actor=actor)
@@ -43,7 +46,7 @@ def _lacks_reason(letter: Letter) -> bool:
 
 
 def remember_settings(values: Mapping[str, object], *, actor: Actor) -> None:
-    """Store what a letter was the first to need, by the fields of ExecutionPolicy. Raises ValidationError."""
+    """Save values first entered in a letter to the ExecutionPolicy, by field name. Raises ValidationError."""
     rules.require_action(actor, "edit_reference")
     policy = ExecutionPolicy.objects.first() or ExecutionPolicy()
     policy.store_as(actor, action="edit_reference", reason="決定通知書への入力による", **values)

@@ -1,4 +1,4 @@
-"""The desk's page: which form a request's next step shows, and which letter stands beside it."""
+"""A request's case page, which chooses the form for the next step and the letter to show beside it."""
 
 from datetime import date
 from functools import cached_property
@@ -52,27 +52,30 @@ from nerima_core.web.sheets import sheet_html
 from nerima_core.web.steps import Button, Step, blocking_step, current_step
 
 _DECIDING = (StepCode.DECIDE, StepCode.APPROVAL)
-_OPEN, _RECEIPTS = "open", ("file_appeal", "file_inaction_appeal")  # in the query, the URL of one of these routes
+_OPEN, _RECEIPTS = "open", ("file_appeal", "file_inaction_appeal")  # `?open=` takes such a route's URL
 
 
 @confidential
 @require_GET
 @with_request_cache
 def view_disclosurerequest(request: SignedInRequest, pk: int) -> HttpResponse:
-    """開示等請求. `?letter=` opens that letter's next step, and `?tab=` one of the folded parts."""
+    """Show a request's case page. `?letter=` opens that letter's next step, and `?tab=` expands a collapsed section."""
     return _respond(request, _find(request, pk))
 
 
 @confidential
 @require_POST
 def advance_request(request: SignedInRequest, pk: int) -> HttpResponse:
-    """The desk's form. `?step=` names the step that the page showed; `reopen` a decision that is to be changed."""
+    """Handle a submission of the case page's form.
+
+    `?step=` names the step that the page showed. The POST value `reopen` names a decision to reopen for changes.
+    """
     case = _find(request, pk)
     rules.require_action(request.user, "view_letter")
     if "reopen" not in request.POST:
         return _respond(request, case)
     with errors_to_message(request):
-        for outcome in case.outcomes.standing():  # none after a second click
+        for outcome in case.outcomes.standing():  # already gone on a double click
             if str(outcome.pk) == request.POST["reopen"]:
                 reopen_decision(outcome, actor=request.user)
     return htmx_redirect(request, f"{case.get_absolute_url()}?{CHANGE}=1")
@@ -89,7 +92,7 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
     context = {"case": case, "may": may}
     if case.erased_on is not None:
         return render(request, "disclosures/erased_request.html", context | panels.read(request, case, panels.ERASED))
-    for action in may:  # so a step need not find it again
+    for action in may:  # cached so that a step need not load the request again
         remember(find_request, case, request, action, case.pk)
     for letter in prefetches.every(case, "letters"):
         remember(stored_letter, letter, letter.pk)
@@ -119,7 +122,7 @@ class RequestDesk(Desk[Letter]):
         for _, term, url in self.unusual:
             if url == self.query.get(_OPEN) and Route.of(url).name in _RECEIPTS:
                 return leading(steps, Step(term), Button(term, url))
-        is_dismissed = draft and draft.kind == OutcomeKind.DISMISSED  # which waits for no other step
+        is_dismissed = draft and draft.kind == OutcomeKind.DISMISSED  # a dismissal waits for no other step
         steps = sorted(steps, key=lambda one: one.is_open and one.code not in _DECIDING) if is_dismissed else steps
         return without_barred_sending(self.with_paper(steps) or steps)
 
@@ -165,7 +168,7 @@ class RequestDesk(Desk[Letter]):
 
     @property
     def issued(self) -> Letter | None:
-        """The letter that was asked for, once it is issued."""
+        """The letter selected in the query string if it is issued, else None."""
         return self.asked if self.asked and self.asked.status == PaperStatus.ISSUED else None
 
     def _opened(self, url: str) -> str:
@@ -181,11 +184,15 @@ class RequestDesk(Desk[Letter]):
         return found
 
     def _beside(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, object]:
-        """The step's letter; else one asked for or under way, or the decision's until the closing. A logged look."""
+        """Return the template context for the letter shown beside the form, and log the access.
+
+        This is the current step's letter; otherwise one that was selected or is in progress, or the decision notice
+        until the request is closed.
+        """
         if "view_letter" not in self.may or self.is_standby:
             return {}
         own = now.paper if (now := current_step(steps)) else None
-        if "fragment" in shown or "why" in shown:  # the step has logged its own look
+        if "fragment" in shown or "why" in shown:  # the step has logged the access itself
             return {"has_paper": True, "letter": own, "paper": shown.get("fragment"), "why": shown.get("why", "")}
         letter: Any = own or self.issued or offered_letter(self.case, self.papers)
         if letter is None:
@@ -198,7 +205,9 @@ class RequestDesk(Desk[Letter]):
 
 
 def _encloses_cost(letter: Letter | None) -> bool:
-    """Return whether the letter is about to leave, and grants copies by post, which have to be paid for first."""
+    """Return whether the letter is an issued, unsent decision notice that grants copies by post, which
+    need prepayment.
+    """
     if not (letter and letter.kind == LetterKind.DECISION and letter.stage == Status.ISSUED) or letter.appeal_id:
         return False
     is_granted = letter.outcome is not None and letter.outcome.kind in SHOWING and letter.outcome.is_as_wished
@@ -206,9 +215,10 @@ def _encloses_cost(letter: Letter | None) -> bool:
 
 
 def _is_being_written(letter: Letter, *, decides: bool) -> bool:
-    """Whether a draft has gaps, or is yet to be submitted; else its next step is its issue.
+    """Return whether a draft letter should open in the editor, because it has gaps or is yet to be submitted.
 
-    That also explains an outdated letter, unless the decision is a draft: then the letter follows it here.
+    Otherwise its next step is issuing. The issue page also explains an outdated letter, except for a draft decision,
+    whose letter the editor updates.
     """
     words, standing = decrypt_letter(letter), ApprovalState.of(LETTERS, letter)
     if why_outdated(letter, words) or (not decides and why_barred(letter.case, letter.kind)):

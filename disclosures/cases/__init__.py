@@ -1,4 +1,4 @@
-"""A request as a case: receipt, number, page, list, closing and erasure.
+"""A disclosure request as a whole: its receipt, number, page, list, closing and erasure.
 
 Start at `services/receiving.py`; `steps/` has the steps that its page shows.
 """

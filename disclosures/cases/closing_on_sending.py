@@ -1,4 +1,4 @@
-"""A request that has nothing left to do after its letter is closed with that letter's sending."""
+"""Closes a request together with its last step, such as sending its last letter, if nothing else remains."""
 
 from copy import deepcopy
 from datetime import date
@@ -23,7 +23,10 @@ _REFUSALS = {point.code: point.refusal for point in POINTS}
 
 
 def usual_years(case: DisclosureRequest) -> int | None:
-    """The retention period of the last closed request of the same kind; one with an appeal is a kind of its own."""
+    """Return the default retention period in years: the request's own, or else that of the last closed similar request.
+
+    A similar request has the same kind, and has an appeal only if this one does. Returns None if there is none.
+    """
     is_appealed = Exists(Appeal.objects.standing().filter(case=OuterRef("pk")))
     like = is_appealed if prefetches.standing(case, "appeals") else ~is_appealed
     closed = DisclosureRequest.objects.filter(like, kind=case.kind, closed_on__isnull=False)
@@ -33,7 +36,7 @@ def usual_years(case: DisclosureRequest) -> int | None:
 
 
 def years_field(case: DisclosureRequest) -> forms.Field:
-    """Return the field of a form that closes the request too, unless it is left empty."""
+    """Return an optional retention period field. Filling it in makes the form close the request too."""
     field: forms.Field = deepcopy(CloseForm.base_fields["retention_years"])
     field.required = False
     field.initial = usual_years(case)
@@ -42,7 +45,9 @@ def years_field(case: DisclosureRequest) -> forms.Field:
 
 
 def closing_fields(letter: Letter) -> dict[str, forms.Field]:
-    """Return the retention period's field if only the sending of this letter keeps the request from being closed."""
+    """Return the retention period field, by name, if sending this letter is all that remains before
+    closing; else {}.
+    """
     if letter.kind == LetterKind.DECISION and letter.outcome and not letter.appeal_id:
         is_last = is_last_notice(letter.outcome)
     elif letter.kind == LetterKind.DECISION and letter.appeal:
@@ -55,7 +60,7 @@ def closing_fields(letter: Letter) -> dict[str, forms.Field]:
 
 
 def is_last_notice(outcome: Outcome) -> bool:
-    """Return whether nothing follows the notice of this decision, and nothing else is owed."""
+    """Return whether sending this decision's notice is the last thing to do before the request can be closed."""
     if outcome.kind in SHOWING | ACCEPTING:
         return False
     others = [other for other in prefetches.standing(outcome.case, "outcomes") if other != outcome]
@@ -63,7 +68,7 @@ def is_last_notice(outcome: Outcome) -> bool:
 
 
 def lacks_only_money(case: DisclosureRequest, on: date) -> bool:
-    """Return whether all is handed out, and at most a payment or a refund is left."""
+    """Return whether everything has been handed over, and at most a payment or a refund is outstanding."""
     if case.status != RequestStatus.DECIDED or plans_of(case, awaited_executions(case), on) or unfinished(case, on):
         return False
     return refusals(case) in ([], [_REFUSALS["fee"]])
@@ -93,7 +98,10 @@ def is_finished(case: DisclosureRequest, on: date) -> bool:
 
 
 def close_if_finished(row: Letter | Outcome | Execution | Payment, years: int | None, on: date, actor: Actor) -> str:
-    """Close the row's request if a retention period was given and nothing is left; return a sentence if so."""
+    """Close the row's request if a retention period in `years` is given and nothing remains to be done.
+
+    Returns a success message if it was closed, else "".
+    """
     if not years:
         return ""
     case = DisclosureRequest.objects.select_related("key").get(pk=row.case_id)

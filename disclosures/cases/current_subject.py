@@ -1,4 +1,7 @@
-"""What a request asks for, once it was mended or parts were withdrawn. The request itself keeps its first wording."""
+"""Derives what a request currently asks for, after corrections and partial withdrawals.
+
+The request row itself keeps its original wording.
+"""
 
 from datetime import date
 
@@ -8,7 +11,11 @@ from nerima_core.common.wareki import format_date
 
 
 def present_subject(case: DisclosureRequest, until: date = date.max) -> str:
-    """The latest wording, and a line for each withdrawal. No title: a letter may have to keep a document secret."""
+    """Return the request's subject as worded on the day `until`, with a note for a correction and each partial
+    withdrawal.
+
+    It includes no document title, because a letter may have to keep a document secret.
+    """
     subject, lines, mended_on = case.opened("subject"), [], date.min
     for mended in prefetches.standing(case, "corrections"):
         if mended.wording and mended.corrected_on <= until:

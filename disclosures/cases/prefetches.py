@@ -1,7 +1,7 @@
-"""The rows that belong to a request, read for one request or prefetched for many.
+"""Reads a request's related rows, either on demand or prefetched for many requests.
 
-The steps of a request read them from here, so the dashboard takes the very steps of the request's page without a query
-for each request.
+The steps of a request read their rows through this module. The home page can therefore compute the same steps as the
+case page without queries for each request.
 """
 
 from collections.abc import Callable, Hashable, Sequence
@@ -18,7 +18,7 @@ from nerima_core.common.request_cache import remember, request_cached
 from nerima_core.dispatches.models import Status
 from nerima_core.dispatches.papers import PaperStatus
 
-# By the name of the relation, what is joined to its rows.
+# Maps each relation's name to its select_related() paths.
 RELATIONS = {
     "appeals": ["outcome", "organ"],
     "corrections": [],
@@ -37,12 +37,15 @@ _OF_THE_PAGE = RELATIONS | {
     "appeal_events": [], "appeal_parties": ["third_party"], "copies": [], "new_withholdings": ["document", "ground"],
     "originals": [], "recipient_notices": [], "applications": [], "payments": [],
 }  # fmt: skip
-# The key of a row that is only previewed: no stored row has it, and a query may ask for it.
+# The primary key of a row that is only previewed. No stored row has it, and it is safe to use in a query.
 UNSAVED = -1
 
 
 def prefetch(cases: Sequence[DisclosureRequest], *names: str) -> None:
-    """One query for each relation; all of them unless named. For reading only: a later write is not seen."""
+    """Prefetch the named relations of the requests, or all of RELATIONS, with one query each.
+
+    Use this only for reading: later writes are not reflected.
+    """
     lookups = [Prefetch(one, _joined(_all(one), one), to_attr=f"prefetched_{one}") for one in names or RELATIONS]
     prefetch_related_objects(cases, *lookups)
     for case in () if names else cases:
@@ -52,7 +55,7 @@ def prefetch(cases: Sequence[DisclosureRequest], *names: str) -> None:
 
 
 def prefetch_decided(cases: Sequence[DisclosureRequest]) -> None:
-    """Prefetch all that the steps after a decision read. A relation without rows takes no query."""
+    """Prefetch every relation that the steps after a decision read. A relation without rows needs no query."""
     if not cases:
         return
     rows = for_page(DisclosureRequest.objects.filter(pk__in=[case.pk for case in cases]))
@@ -68,7 +71,9 @@ def prefetch_decided(cases: Sequence[DisclosureRequest]) -> None:
 
 
 def for_page(cases: QuerySet[DisclosureRequest]) -> QuerySet[DisclosureRequest]:
-    """Each knows which of its relations have rows, for `prefetch_page`."""
+    """Annotate each request with a `has_<relation>` flag for each relation, so that `prefetch_page` can skip empty
+    ones.
+    """
     return cases.annotate(**_relation_flags())
 
 
@@ -78,7 +83,7 @@ def _relation_flags() -> dict[str, Exists]:
 
 
 def prefetch_page(case: DisclosureRequest) -> None:
-    """All rows of a request of `for_page`, which lead to one another without a query."""
+    """Load all related rows of a request fetched through `for_page`, and link them to each other to avoid queries."""
     for name in _OF_THE_PAGE:
         found = _stored(case, name) if getattr(case, f"has_{name}") else []
         setattr(case, f"prefetched_{name}", found)
@@ -96,7 +101,10 @@ def _link_rows(case: DisclosureRequest) -> None:
 
 
 def once[T](case: DisclosureRequest, key: Hashable, read: Callable[[], T]) -> T:
-    """Something else that is read for a request; only once where all its rows were prefetched, or by a page."""
+    """Return `read()`, cached under `key` for this disclosure request.
+
+    The result is cached only if all of the request's rows were prefetched, or while one page is rendered.
+    """
     kept = _kept(case) if case.read_once is None else case.read_once
     if key not in kept:
         kept[key] = read()
@@ -105,7 +113,7 @@ def once[T](case: DisclosureRequest, key: Hashable, read: Callable[[], T]) -> T:
 
 @request_cached
 def _kept(case: DisclosureRequest) -> dict[object, object]:
-    """Shared by all instances of the request that one page loads; elsewhere new each time."""
+    """Return a cache dict shared by all instances of the disclosure request within one page; a new dict elsewhere."""
     return {}
 
 
@@ -115,33 +123,35 @@ def _stored(case: DisclosureRequest, name: str) -> list[Any]:
 
 
 def every(case: DisclosureRequest, name: str) -> list[Any]:
-    """Revoked rows too."""
+    """Return all of the request's rows in the relation `name`, including removed ones. Uses prefetched rows if any."""
     found: list[Any] | None = getattr(case, f"prefetched_{name}", None)
     return _stored(case, name) if found is None else found
 
 
 def has_none(case: DisclosureRequest, model: type[Model]) -> bool:
-    """Whether its rows of that model were prefetched, and there were none."""
+    """Return whether the request's rows of `model` were prefetched and there were none."""
     name = cast(ForeignKey, model._meta.get_field("case")).remote_field.related_name
     return getattr(case, f"prefetched_{name}", None) == []
 
 
 def standing(case: DisclosureRequest, name: str) -> list[Any]:
-    """Without the revoked rows, and without a decision's draft."""
+    """Return the request's rows in the relation `name`, without removed rows and draft decisions."""
     return [row for row in every(case, name) if not (row.is_removed or (name == "outcomes" and row.is_draft))]
 
 
 def of(parent: Any, name: str) -> list[Any]:
-    """The standing rows of a relation that belong to one row of the request: `of(appeal, "appeal_parties")`."""
+    """Return the request's active rows in the relation `name` that belong to `parent`, such as an appeal's parties."""
     field = parent._meta.model_name
     rows = [row for row in standing(parent.case, name) if getattr(row, f"{field}_id") == parent.pk]
-    for row in rows:  # it may have changes that are not saved yet
+    for row in rows:  # the parent may have unsaved changes
         setattr(row, field, parent)
     return rows
 
 
 def issued(case: DisclosureRequest, kind: str, **about: Model | None) -> list[Letter]:
-    """The letters of a kind `about` these rows that were issued and not cancelled, the latest first."""
+    """Return the request's issued, uncancelled letters of `kind`, latest first, filtered by the foreign keys in
+    `about`.
+    """
     found = [one for one in every(case, "letters") if one.kind == kind and one.status == PaperStatus.ISSUED]
     keys = {f"{name}_id": row and row.pk for name, row in about.items()}
     found = [one for one in found if all(getattr(one, name) == key for name, key in keys.items())]
@@ -149,12 +159,14 @@ def issued(case: DisclosureRequest, kind: str, **about: Model | None) -> list[Le
 
 
 def last_issued(case: DisclosureRequest, kind: str, **about: Model | None) -> Letter | None:
-    """The first of `issued`."""
+    """Return the request's latest issued, uncancelled letter of `kind` that matches `about`, or None."""
     return next(iter(issued(case, kind, **about)), None)
 
 
 def with_rows(case: DisclosureRequest, **rows: list[Any]) -> DisclosureRequest:
-    """For a preview: a copy of the request that has these rows, by relation, in place of the stored ones."""
+    """Return a copy of the request for a preview, with the given rows, keyed by relation, in place of
+    the stored ones.
+    """
     preview = copy(case)
     for name, own in rows.items():
         setattr(preview, f"prefetched_{name}", own)
@@ -162,7 +174,7 @@ def with_rows(case: DisclosureRequest, **rows: list[Any]) -> DisclosureRequest:
 
 
 def copied[Row: AboutRequest](row: Row, case: DisclosureRequest) -> Row:
-    """A row of `case` that can be changed without changing the one that was prefetched."""
+    """Return a copy of the row, attached to `case`, that can be changed without affecting the prefetched row."""
     row = copy(row)
     row.case = case  # type: ignore[attr-defined]
     return row

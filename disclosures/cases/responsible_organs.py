@@ -1,4 +1,7 @@
-"""Which 実施機関 decides, writes and hears an appeal: the one that holds the data (法第76条第1項, 第82条)."""
+"""Works out which organ (実施機関) decides a request, sends its letters and hears its appeal.
+
+This is the organ that holds the data (法第76条第1項, 第82条).
+"""
 
 from collections.abc import Iterable
 
@@ -10,19 +13,22 @@ from disclosures.models import Appeal, DisclosureRequest, Document, Outcome, Out
 from nerima_core.common.regime import Body, Regime
 from nerima_core.organization.models import Department
 
-# None is the municipality's head, where no department was asked.
+# None means the municipality's head, and is used when the request was referred to no department.
 Organ = Department | None
 
 
 class ResponsibleOrgans:
-    """The 実施機関 of one request, read from the departments' answers."""
+    """Finds the organs (実施機関) responsible for one request, from the departments' answers."""
 
     def __init__(self, case: DisclosureRequest) -> None:
         self.case = case
 
     @cached_property
     def _referrals(self) -> dict[int, Referral]:
-        """Revoked ones too: their documents stay with the request."""
+        """The request's referrals by primary key.
+
+        Revoked ones are included, because their documents stay with the request.
+        """
         return {row.pk: row for row in prefetches.every(self.case, "referrals")}
 
     @cached_property
@@ -31,7 +37,7 @@ class ResponsibleOrgans:
 
     @cached_property
     def _disclosers(self) -> list[Department]:
-        """Who disclosed the data that a 訂正 or 利用停止 is about (法第90条第1項)."""
+        """The departments that disclosed the data which a correction or suspension request concerns (法第90条第1項)."""
         if self.case.disclosure is None or self.case.disclosed_on is None:
             return []
         earlier = ResponsibleOrgans(self.case.disclosure)
@@ -43,11 +49,16 @@ class ResponsibleOrgans:
         return found
 
     def _asked(self) -> list[Department]:
-        """Whatever they have answered; where nobody was asked, who disclosed the data."""
+        """Return the departments to which the request was referred, or if there are none, those that disclosed the
+        data.
+        """
         return [row.department for row in self._referrals.values() if not row.is_removed] or self._disclosers
 
     def organ_of(self, department: Department) -> Department:
-        """Its 実施機関. Rows of the chart that write under one name, as 区長 and 区長部局 do, count as one."""
+        """Return the organ (実施機関) to which the department belongs.
+
+        Top-level units that issue letters under one name, such as 区長 and 区長部局, count as one organ.
+        """
         organ = department.lineage[-1]
         known = [row.department for row in self._referrals.values()] or self._disclosers
         asked = (one.lineage[-1] for one in known)
@@ -58,18 +69,26 @@ class ResponsibleOrgans:
         return organs or [None]
 
     def departments(self, *, absent: bool = False) -> list[Department]:
-        """Those that hold the data or have yet to answer (`absent`: that do not hold it); failing that, all asked."""
+        """Return the referred departments that hold the data or have yet to answer; with `absent`, those that do not
+        hold it.
+
+        If none match, return all departments to which the request was referred.
+        """
         asked = [row for row in self._referrals.values() if not row.is_removed]
         return [row.department for row in asked if (row.is_held is False) == absent] or self._asked()
 
     def of_case(self) -> list[Organ]:
-        """Who writes before a decision."""
+        """Return the organs responsible for the request before a decision: those whose departments may
+        hold the data.
+        """
         return self._organs(self.departments())
 
     def of_notices(self) -> list[Organ]:
-        """Who tells of a 補正 or a longer term: all who were asked, or who have refused to say whether data exists.
+        """Return the organs that send notices of a correction (補正) or an extended deadline.
 
-        Any disclosure may end in a 存否応答拒否, so who writes before must not tell who holds something (法第81条).
+        For a disclosure these are all the organs that were asked, because it may end in a refusal to confirm existence
+        (存否応答拒否) and the sender must not reveal who holds data (法第81条). After such a refusal they are the
+        organs that decided.
         """
         outcomes = prefetches.standing(self.case, "outcomes")
         if not any(row.kind == OutcomeKind.EXISTENCE_REFUSED for row in outcomes):
@@ -77,21 +96,24 @@ class ResponsibleOrgans:
         return list(dict.fromkeys(organ for row in outcomes for organ in self.of_outcome(row)))
 
     def of_document(self, document: Document, chosen: Organ = None) -> list[Organ]:
-        """Its holder. For one that the office entered: `chosen`, else whoever holds anything."""
+        """Return the organs that hold the document.
+
+        For a document that the office entered itself, this is `chosen`, or else every organ that holds any data.
+        """
         if document.found_after_id:
             appeals = prefetches.every(self.case, "appeals")
             return self.of_appeal(next(appeal for appeal in appeals if appeal.pk == document.found_after_id))
         if document.referral_id is not None:
             return self._organs([self._referrals[document.referral_id].department])
-        # Where every referral was revoked, the documents that they left still say who that is.
+        # If every referral was revoked, the documents they left behind still identify the holders.
         left = [self._referrals[one.referral_id].department for one in self._documents if one.referral_id]
         return self._organs([chosen] if chosen else self.departments() or left)
 
     def of_outcome(self, outcome: Outcome) -> list[Organ]:
-        """Who made this decision; each sends a letter of its own."""
+        """Return the organs that made the decision. Each sends its own letter."""
         if outcome.kind == OutcomeKind.REVOKED and outcome.earlier is not None:
             return self.of_outcome(outcome.earlier)
-        if outcome.kind == OutcomeKind.EXISTENCE_REFUSED:  # who writes must not tell who holds something (法第81条)
+        if outcome.kind == OutcomeKind.EXISTENCE_REFUSED:  # the sender must not reveal the holder (法第81条)
             return self._organs([outcome.organ] if outcome.organ else self._asked())
         if documents := self.documents(outcome):
             return list(dict.fromkeys(organ for one in documents for organ in self.of_document(one, outcome.organ)))
@@ -102,31 +124,42 @@ class ResponsibleOrgans:
         )
 
     def of_appeal(self, appeal: Appeal) -> list[Organ]:
-        """審査庁: the body that decided, or failed to (行政不服審査法第4条第1号)."""
+        """Return the appeal's reviewing authorities (審査庁): the organs that decided, or failed to
+        (行政不服審査法第4条第1号).
+        """
         if appeal.organ:
             return self._organs([appeal.organ])
         return self.of_outcome(appeal.outcome) if appeal.outcome else self.of_case()
 
     def documents(self, outcome: Outcome) -> list[Document]:
-        """The documents of a decision, without those that were found after a ruling had quashed it."""
+        """Return the decision's documents, except those found after a ruling overturned it."""
         return [document for document in self._documents if outcome.covers(document) and not document.found_after_id]
 
     def documents_held(self, outcome: Outcome, organ: Organ, *, is_overturned: bool = False) -> list[Document]:
-        """Those of them that `organ` holds and may name: none while it refuses to say whether there are any."""
+        """Return the decision's documents that `organ` holds and may name; [] if it refuses to confirm their existence.
+
+        With `is_overturned`, that refusal is ignored and the documents found after the ruling are included.
+        """
         if outcome.kind == OutcomeKind.EXISTENCE_REFUSED and not is_overturned:
             return []
         documents = filter(outcome.covers, self._documents) if is_overturned else self.documents(outcome)
         return [document for document in documents if organ in self.of_document(document, outcome.organ)]
 
     def bodies(self) -> set[Body]:
-        """What the Act takes the holders for; empty for a request under the former ordinance."""
+        """Return the kinds of body under the Act, such as assembly or clinic, of the departments that hold the data.
+
+        The set is empty for a request under the former ordinance.
+        """
         if self.case.regime != Regime.ACT:
             return set()
         return {department.body for department in self.departments()} or {Body.ORDINARY}
 
 
 def is_outside_the_act(case: DisclosureRequest, department: Department | None) -> bool:
-    """The assembly is no 行政機関等 (法第2条第11項第2号): it decides under its own ordinance."""
+    """Return whether the department is part of the assembly, and the request dates from the period of the Act.
+
+    The assembly is not an administrative body (行政機関等, 法第2条第11項第2号), so it decides under its own ordinance.
+    """
     return case.regime == Regime.ACT and department is not None and department.body == Body.ASSEMBLY
 
 

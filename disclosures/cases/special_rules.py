@@ -1,4 +1,6 @@
-"""Rules that depend on who holds the data or on its kind: the assembly, clinics, 情報提供等記録."""
+"""Rules that depend on who holds the data or on its kind: the assembly, clinics, and My Number exchange logs
+(情報提供等記録).
+"""
 
 from collections.abc import Collection
 
@@ -7,7 +9,8 @@ from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, OutcomeKind
 from nerima_core.common.regime import Body
 
-# What a 利用停止請求 may allege: 法第98条第1項, and for clinics as 第125条第3項 rewords it.
+# The violations that a suspension request (利用停止請求) may allege: 法第98条第1項, as adapted for clinics by
+# 第125条第3項.
 _ALLEGATIONS = {
     Body.ORDINARY: (
         "法第61条第2項、第63条、第64条または第69条第1項・第2項の違反（利用の停止または消去）、"
@@ -29,14 +32,17 @@ EXCHANGE_RECORD_NOTE = (
 
 
 def allegations(case: DisclosureRequest, bodies: Collection[Body]) -> list[str]:
-    """On which violations a 利用停止請求 to these holders may rest; nothing for other requests."""
+    """Return descriptions of the violations that a suspension request (利用停止請求) to these bodies may allege.
+
+    Returns [] for other kinds of request, and for exchange logs.
+    """
     if case.kind != RequestKind.SUSPENSION or case.is_exchange_record:
         return []
     return [words for body, words in _ALLEGATIONS.items() if body in bodies]
 
 
 def notes(case: DisclosureRequest, bodies: Collection[Body]) -> list[str]:
-    """What whoever decides this request must know."""
+    """Return notes on the special rules that apply to this request, for the person who decides it."""
     return [
         *([ASSEMBLY_NOTE] if Body.ASSEMBLY in bodies else []),
         *([EXCHANGE_RECORD_NOTE] if case.is_exchange_record else []),
@@ -45,6 +51,8 @@ def notes(case: DisclosureRequest, bodies: Collection[Body]) -> list[str]:
 
 
 def is_barred(case: DisclosureRequest, kind: OutcomeKind) -> bool:
-    """Whether 番号法第31条第1項 rules this result out."""
+    """Return whether 番号法第31条第1項 forbids this result: an exchange log can be neither transferred
+    nor suspended.
+    """
     is_suspended = case.kind == RequestKind.SUSPENSION and kind in ACCEPTING
     return case.is_exchange_record and (kind == OutcomeKind.TRANSFERRED or is_suspended)

@@ -1,7 +1,8 @@
-"""When an act towards somebody counts: from the day on which its notice left, and not while that is back undelivered.
+"""Decides when a notified action takes effect: on the day its notice was sent, and not while it is back undelivered.
 
-A 補正, an extension, a notice of 84条 and a 意見照会 have a day from their registration. While `is_notice_unsent` it is
-only the planned one; it is null where the day was given without a word about the sending, and then counts.
+This covers a correction request (補正), an extension, a mass notice (84条) and a third-party hearing (意見照会). Each
+has a date from the moment it is recorded. While `is_notice_unsent` is true, that date is only planned. The flag is null
+if the date was entered without saying whether the notice was sent, and the date then counts.
 """
 
 from datetime import date
@@ -14,23 +15,29 @@ from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.models import DisclosureRequest, Letter, LetterKind, Outcome, OutcomeKind, RequestStatus
 from nerima_core.dispatches.models import Dispatch, Status
 
-# By the kind of their letter, the field of the day.
+# Maps a kind of letter to the field that stores its date.
 TERMS: dict[str, str] = {LetterKind.EXTENSION: "extended_on", LetterKind.MASS: "mass_notified_on"}
 ACTS: dict[str, str] = TERMS | {LetterKind.CORRECTION: "asked_on", LetterKind.THIRD_PARTY: "asked_on"}
 
 
 def left_on(row: Model | None, name: str) -> date | None:
-    """The day in the field `name`, once it counts."""
+    """Return the date in the row's field `name`, or None while the row's notice is unsent."""
     return None if getattr(row, "is_notice_unsent", None) else getattr(row, name)
 
 
 def day_once_left(name: str, **only: object) -> Case:
-    """`left_on` as a database expression; an unsent notice hides the day `only` of such rows."""
+    """Return a database expression for the date field `name` that is NULL while the row's notice is unsent.
+
+    `only` has filters that limit this to certain rows.
+    """
     return Case(When(is_notice_unsent=True, **only, then=None), default=F(name), output_field=DateField())
 
 
 def is_of_earlier_term(case: DisclosureRequest, letter: Letter) -> bool:
-    """Whether it tells of an extension or a notice of 84条 that was revoked, registered again or extended since."""
+    """Return whether the letter announces an extension or mass notice (84条) that is not the current one.
+
+    That is one that has since been revoked, recorded again or extended further.
+    """
     if letter.kind not in TERMS:
         return False
     day = getattr(case, TERMS[letter.kind])
@@ -39,14 +46,17 @@ def is_of_earlier_term(case: DisclosureRequest, letter: Letter) -> bool:
 
 
 def is_of_revoked_term(case: DisclosureRequest, letter: Letter) -> bool:
-    """The same, but an extension that another has followed stands."""
+    """Return whether the letter announces an extension or mass notice (84条) that was revoked or recorded again.
+
+    An extension that was merely followed by another one stays valid.
+    """
     if letter.kind == LetterKind.EXTENSION and letter.extension_round < len(case.earlier_extensions):
         return letter.paper_day < date.fromisoformat(case.earlier_extensions[letter.extension_round]["entered_on"])
     return is_of_earlier_term(case, letter)
 
 
 def unsent_requests(case: DisclosureRequest, *, with_hearings: bool = True) -> list[str]:
-    """What was to be asked before the decision and has not been, a sentence each."""
+    """Return a message for each kind of unsent letter that blocks the decision: correction requests and hearings."""
     found = []
     if any(row.is_notice_unsent and not row.corrected_on for row in prefetches.standing(case, "corrections")):
         found.append("補正を求める通知が未送付です。送付するか、補正を取り消してください。")
@@ -56,16 +66,19 @@ def unsent_requests(case: DisclosureRequest, *, with_hearings: bool = True) -> l
 
 
 def _was_posted() -> Exists:
-    """Whether a letter of the outer query's outcome has left, even if it came back and was cancelled."""
+    """Return a condition for whether a decision or transfer letter of the outer query's Outcome has been posted.
+
+    A letter that came back undelivered counts, even if it was then cancelled.
+    """
     posted = Dispatch.objects.filter(kind=Letter.PAPER_KIND, row=OuterRef("pk"))
     letters = Letter.objects.filter(outcome=OuterRef("pk"), kind__in=(LetterKind.DECISION, LetterKind.TRANSFER))
     return Exists(letters.filter(Exists(posted.exclude(Q(sent_on=None) | Q(status=Status.CANCELLED), returns=[]))))
 
 
 def open_part_by(case: DisclosureRequest, deadline: Deadline) -> date | None:
-    """Under 84条, the day for the first part until a decision has left.
+    """Return the deadline for the first part under 84条, or None once a decision has been sent or if there is none.
 
-    Where the notice was given a day without a word about its sending, any result counts from its registration.
+    If the mass notice was recorded without saying whether it was sent, any recorded result meets this deadline.
     """
     if deadline.part_by is None or not case.pk:
         return deadline.part_by
@@ -76,9 +89,10 @@ def open_part_by(case: DisclosureRequest, deadline: Deadline) -> date | None:
 
 
 def deadline_runs() -> Q:
-    """The requests that are open, or have a decision that never left.
+    """Return a filter for the requests whose decision deadline is running: open ones, and those with an unsent
+    decision.
 
-    One that came back had left in time, and a further decision has no deadline.
+    A notice that came back undelivered was still sent in time, and a revised decision has no deadline.
     """
     unsent = Outcome.objects.standing().filter(~_was_posted(), case=OuterRef("pk"), notified_on=None, earlier=None)
     is_unsent = Q(Exists(unsent.exclude(kind=OutcomeKind.WITHDRAWN)), authority_lost_on=None, death_known_on=None)
@@ -88,7 +102,10 @@ def deadline_runs() -> Q:
 
 
 def is_running(case: DisclosureRequest) -> bool:
-    """`deadline_runs` of one request; a query only while a decision is not notified."""
+    """Return whether the request's decision deadline is running, as `deadline_runs` does for a QuerySet.
+
+    It runs that query only while a decision has not been notified.
+    """
     if case.status != RequestStatus.DECIDED:
         return case.status == RequestStatus.OPEN and not is_decided_in_full(case)
     is_untold = any(row.notified_on is None for row in prefetches.standing(case, "outcomes"))

@@ -1,6 +1,7 @@
-"""An unanswered 補正 can be asked for again with a new period. It stays one row, and the term stays stopped.
+"""Renewals of an unanswered request for correction (補正) with a new period.
 
-The trail counts these renewals, and a letter's `extension_round` says which of them it tells.
+The correction stays one row, and the decision deadline stays suspended. Renewals are counted from the audit trail, and
+a letter's `extension_round` says which one it announces.
 """
 
 from django.db.models import Count, OuterRef, Subquery
@@ -8,7 +9,7 @@ from django.db.models import Count, OuterRef, Subquery
 from disclosures.models import Letter, LetterKind, RequestCorrection
 from nerima_core.common.wareki import format_date
 
-RENEWAL = "ask_request_correction"  # the action, on a row that exists already
+RENEWAL = "ask_request_correction"  # this action on an existing row marks a renewal
 
 
 def renewal_count() -> Subquery:
@@ -17,7 +18,7 @@ def renewal_count() -> Subquery:
 
 
 def renewals_of(row: RequestCorrection) -> int:
-    """Return the count that `related_rows` has read with the row."""
+    """Return how often the correction request was renewed, from the annotation that `prefetches` adds; 0 without it."""
     return getattr(row, "renewals", None) or 0
 
 

@@ -1,4 +1,4 @@
-"""一時保存した回答: what a department has typed and attached before it answers. The office reads none of it."""
+"""A department's saved draft (一時保存) of its answer to a referral, with its files. The office cannot see it."""
 
 import json
 from dataclasses import asdict, dataclass, field
@@ -9,7 +9,7 @@ from nerima_core.files.redaction_engine.geometry import Size
 
 @dataclass(frozen=True)
 class Upload:
-    """An original that has just been sent and examined, for the form's document `number`."""
+    """An original that has just been uploaded and checked, for the document `number` in the answer form."""
 
     number: int
     name: str
@@ -19,7 +19,7 @@ class Upload:
 
 @dataclass(frozen=True)
 class KeptFile:
-    """An upload that waits for the answer, in the stored file `pk`."""
+    """An upload kept with a draft answer until the answer is sent. `pk` identifies its StoredFile."""
 
     number: int
     name: str
@@ -28,7 +28,10 @@ class KeptFile:
 
 @dataclass(frozen=True)
 class AnswerDraft:
-    """`typed` has the form's values by their names. It is empty where only a refused form's files were kept."""
+    """A department's unsent answer to a referral: its form values and uploaded files.
+
+    `typed` maps field names to values. It is empty if only the files of an invalid form were kept.
+    """
 
     typed: dict[str, str] = field(default_factory=dict)
     files: list[KeptFile] = field(default_factory=list)

@@ -1,4 +1,4 @@
-"""The documents as a department answered them. The office goes on to edit the same rows, so the answer keeps a copy."""
+"""A snapshot of the documents as a department reported them in its answer, since the office later edits those rows."""
 
 import json
 from dataclasses import asdict, dataclass
@@ -25,7 +25,7 @@ class AnsweredDocument:
 
 
 def copy_of_documents(referral: Referral) -> str:
-    """Return the referral's present documents as the text of its column `answered_documents`."""
+    """Serialize the referral's current documents and withheld parts to JSON, for its `answered_documents` column."""
     documents = list(referral.documents.standing())
     parts: dict[int, list[ShownPart]] = {}
     for row in Withholding.objects.standing().filter(document__in=documents).select_related("ground"):
@@ -49,7 +49,10 @@ def copy_of_documents(referral: Referral) -> str:
 
 
 def answered_documents(referral: Referral) -> list[AnsweredDocument] | None:
-    """Return None where that is unknown: there is no answer now, it is of an earlier release, or it was erased."""
+    """Return the documents as the department reported them in its answer, or None if that is unknown.
+
+    It is unknown if there is no current answer, the answer is from an earlier release, or the request was erased.
+    """
     if not (referral.answered_on and referral.answered_documents) or referral.case.erased_on:
         return None
     documents = []

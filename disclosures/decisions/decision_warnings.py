@@ -1,4 +1,4 @@
-"""What whoever decides a request should know. None of it refuses a decision."""
+"""Notes and warnings for the person who decides a request. None of them blocks a decision."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -15,13 +15,15 @@ NOTHING_HELD = "照会した課は全て、保有していないと回答して�
 
 
 def notes_on(case: DisclosureRequest) -> list[str]:
-    """Before any result is chosen."""
+    """Return the notes to show on the decision form before any result is chosen."""
     absent = [f"{NOTHING_HELD}文書がないときは「不存在」を選択してください。"] if _is_absent(case) else []
     return [*absent, *special_rules.notes(case, ResponsibleOrgans(case).bodies())]
 
 
 def warnings_of(case: DisclosureRequest, kind: str, day: date) -> Iterator[str]:
-    """About a decision of that day."""
+    """Yield warnings about deciding the result `kind` on `day`: it is late, or discloses data that no
+    department holds.
+    """
     if case.due_on is not None and day > case.due_on:
         yield f"決定の期限（{format_date(case.due_on)}）を経過した後の決定です。"
     if kind in SHOWING and _is_absent(case):

@@ -1,4 +1,7 @@
-"""A department that is asked again answers in the same row, so the trail has the answer on which a decision rests."""
+"""Reads from the audit trail the department's answer on which an earlier decision was based.
+
+A department that is asked again overwrites its answer in the same row.
+"""
 
 from datetime import date
 
@@ -11,7 +14,9 @@ def follows_decision(referral: Referral) -> bool:
 
 
 def earlier_answers(referral: Referral) -> list[Referral]:
-    """Return the row as it was last answered before each decision that precedes its present answer."""
+    """Return the referral's earlier versions, as last answered before each decision that precedes its
+    current answer.
+    """
     decisions = _earlier_decisions(referral)
     if not decisions:
         return []
@@ -33,7 +38,10 @@ def earlier_answers(referral: Referral) -> list[Referral]:
 
 
 def _earlier_decisions(referral: Referral) -> list[Outcome]:
-    """Include a decision of the answer's own day only if it was revised, which spares other requests the queries."""
+    """Return the request's decisions made before the referral's current answer; all of them while it is unanswered.
+
+    A decision on the day of the answer is included only if it was revised, which saves queries for other requests.
+    """
     outcomes = prefetches.standing(referral.case, "outcomes")
     revised = {row.earlier_id for row in outcomes} | {row.pk for row in outcomes if row.awaits}
     day = referral.answered_on or date.max

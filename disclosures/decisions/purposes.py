@@ -1,4 +1,4 @@
-"""利用目的 (法第82条第1項): those that a department can name for a document, and those that it has named."""
+"""Purposes of use (利用目的, 法第82条第1項): those a department can choose for a document, and those it has chosen."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -13,7 +13,7 @@ from registry.file_register.models import PersonalFileVersion
 
 @dataclass(frozen=True)
 class RegisteredPurpose:
-    """The purpose of a personal file or an activity, whose name it has."""
+    """The purpose of use registered for a personal file or an activity. `name` is that file's or activity's name."""
 
     key: str
     register: str
@@ -23,7 +23,7 @@ class RegisteredPurpose:
 
 def registered_purposes(department: Department, on: date) -> list[RegisteredPurpose]:
     """Return the purposes of the department's files, and then of its activities."""
-    # A referral keeps the department that was asked, while a reorganization moves the registers.
+    # A referral keeps its original department, while a reorganization moves the registers to the successors.
     departments = [department, *successors_on(department, on)]
     purposes = []
     for model, code, register in (
@@ -37,9 +37,9 @@ def registered_purposes(department: Department, on: date) -> list[RegisteredPurp
 
 
 def named_purposes(letter: Letter) -> str:
-    """Return what the departments named for the letter's documents, a line each.
+    """Return the purposes of use that the departments gave for the letter's documents, one per line.
 
-    The result is empty if one document has none, because a part of the purposes would be read as all of them.
+    Returns "" if any document has none, because a partial list would be read as complete.
     """
     if letter.outcome is None:
         return ""

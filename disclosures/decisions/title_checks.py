@@ -1,4 +1,6 @@
-"""A notice prints a document's title beside what it withholds, so the deciding officer checks each title first."""
+"""Makes the deciding officer confirm that no document title reveals withheld information, since notices
+print titles.
+"""
 
 from collections.abc import Collection, Iterable
 
@@ -9,7 +11,7 @@ from disclosures.redaction.marks import keyed
 
 
 def title_key(document: Document) -> str:
-    """Return what a confirmation names, so that it does not hold for a title that was changed since."""
+    """Return a keyed hash of the document's title, so that a confirmation lapses when the title changes."""
     return str(keyed(document.case.key, "title", document.opened("title")))
 
 
@@ -18,7 +20,7 @@ def needs_check(kind: str, *, hides_titles: bool) -> bool:
 
 
 def untold_after(appeal: Appeal, documents: Iterable[Document]) -> list[Document]:
-    """Return those documents of a ruling whose titles the overturned decision did not print."""
+    """Return the `documents` whose titles were not printed in the decision that the appeal overturned."""
     first = appeal.outcome
     if first is None or first.hides_titles or first.kind == OutcomeKind.EXISTENCE_REFUSED:
         return list(documents)

@@ -1,4 +1,4 @@
-"""The demo ward's requests and its rules for them.
+"""The demo municipality's disclosure requests and its rules for them.
 
 Start at `demo_requests.py`.
 """

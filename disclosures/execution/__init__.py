@@ -1,4 +1,5 @@
-"""開示の実施 and its fees, the hearing of third parties, and the notices to recipients of corrected data.
+"""Carrying out a disclosure (開示の実施) and its fees, hearing third parties, and notifying recipients of corrected
+data.
 
 Start at `services/executing.py`.
 """

@@ -1,4 +1,4 @@
-"""Count and price copies in one way for the letter, the desk and the receipt."""
+"""Counts and prices copies, so that the letter, the case page and the receipt agree."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -9,7 +9,10 @@ from disclosures.models import Document, Execution, FeeSchedule, Method
 
 @dataclass(frozen=True)
 class Quantity:
-    """`sheets` includes `colour_sheets`. An execution has fields of the same names."""
+    """An amount of copies in sheets and discs.
+
+    `sheets` includes `colour_sheets`. The fields are named as on Execution.
+    """
 
     sheets: int = 0
     colour_sheets: int = 0
@@ -32,7 +35,10 @@ class Quantity:
 
 
 class PriceLine(NamedTuple):
-    """`price` is None where the municipality has entered none."""
+    """The number of copies in one medium, with the unit price in yen.
+
+    `price` is None if the municipality has set none.
+    """
 
     medium: str
     number: int
@@ -40,7 +46,10 @@ class PriceLine(NamedTuple):
 
 
 def quantity_of(document: Document, sheets: int | None) -> Quantity:
-    """`sheets` are those of its copy, which may differ from the typed number."""
+    """Return the Quantity for copying the document.
+
+    `sheets` is its copy's sheet count, which may differ from the entered one.
+    """
     sheets = sheets or 0
     return Quantity(sheets, min(document.colour_pages or 0, sheets), document.discs or 0)
 
@@ -50,7 +59,7 @@ def handed_quantity(execution: Execution) -> Quantity:
 
 
 def total_of(quantities: Iterable[Quantity]) -> Quantity:
-    """Return their sum, which is empty if any of them was not counted."""
+    """Return the sum of the quantities, or an empty Quantity if any of them is empty, meaning not counted."""
     counted = list(quantities)
     return sum(counted, Quantity()) if all(counted) else Quantity()
 
@@ -65,7 +74,7 @@ def price_lines(quantity: Quantity, schedule: FeeSchedule | None) -> list[PriceL
 
 
 def cost_of(quantity: Quantity, schedule: FeeSchedule | None, method: str = Method.COPY) -> int | None:
-    """Return the cost of making the copies, or None where a number or a price is missing."""
+    """Return the cost in yen of making the copies, or None if a count or a unit price is missing."""
     if method == Method.READING or (method == Method.ONLINE and not quantity.discs):
         return 0
     lines = price_lines(Quantity(discs=quantity.discs) if method == Method.ONLINE else quantity, schedule)

@@ -1,7 +1,8 @@
-"""訂正・利用停止の実施 (法第92条, 第100条): what was granted is owed until the holder records the day it was done.
+"""Tracks whether a granted correction or suspension of use has been carried out (法第92条, 第100条).
 
-The holders are the departments whose documents it is about. Where no department holds anything, the office records the
-day on the request itself. A request that was closed after the grant stays as it is.
+It is outstanding until each department that holds the documents records the day it was done. If no department holds
+anything, the office records the day on the request itself. A request that was closed after the grant has nothing
+outstanding.
 """
 
 from datetime import date
@@ -19,7 +20,7 @@ from disclosures.models import Appeal, DisclosureRequest, Document, Outcome, Ref
 _HOLDING = Referral.objects.standing().filter(is_held=True)
 _RULINGS = Appeal.objects.standing().filter(grants(), outcome=OuterRef("pk")).order_by("-ruled_on")
 _TOLD = Case(When(kind__in=ACCEPTING, notified_on__isnull=False, then="decided_on"))
-_GRANTED_ON = Coalesce(Subquery(_RULINGS.values("ruled_on")[:1]), _TOLD)  # of an outcome; null where it grants nothing
+_GRANTED_ON = Coalesce(Subquery(_RULINGS.values("ruled_on")[:1]), _TOLD)  # for an Outcome; null if it grants nothing
 _IN_FORCE = Outcome.objects.standing().filter(is_replaced=False)
 _GRANTS = _IN_FORCE.annotate(day=_GRANTED_ON).exclude(day=None).order_by("-day", "-pk")
 _FOUND = Document.objects.standing().filter(outcome=OuterRef("pk"), referral__in=_HOLDING)
@@ -32,7 +33,7 @@ def _is_after(day: Subquery | Coalesce, done: str) -> Q:
     return ~Q(case__kind=RequestKind.DISCLOSURE) & Q(GreaterThan(day, since))
 
 
-# Conditions on referrals and on outcomes, for lists and tasks; `Remedy.is_owed` says the same of one holder.
+# Conditions on referrals and outcomes, for lists and tasks. `Remedy.is_owed` is their equivalent for one holder.
 REFERRAL_GRANTED_ON = Subquery(_OF_REFERRAL.values("day"))
 OWED_BY_DEPARTMENT = Q(is_held=True) & _is_after(REFERRAL_GRANTED_ON, "remedied_on")
 _OF_THE_OFFICE = Q(~Exists(_HOLDING.filter(case=OuterRef("case"))), is_replaced=False)
@@ -40,7 +41,11 @@ OWED_BY_OFFICE = _OF_THE_OFFICE & _is_after(_GRANTED_ON, "case__remedied_on")
 
 
 class Remedy(NamedTuple):
-    """`holder` has the day on which it was done; `outcome` is the last that asks something of it."""
+    """A granted correction or suspension that one holder of the data must carry out.
+
+    `holder` stores the day on which it was done. `outcome` is the latest decision that requires something of that
+    holder.
+    """
 
     holder: Referral | DisclosureRequest
     outcome: Outcome
@@ -48,12 +53,14 @@ class Remedy(NamedTuple):
 
     @property
     def is_owed(self) -> bool:
-        """Whether neither the work nor the closing has followed the grant."""
+        """Whether the grant is outstanding: it has not been carried out, nor has the request been closed, since it was
+        made.
+        """
         return self.granted_on > max(self.holder.remedied_on or date.min, self.outcome.case.closed_on or date.min)
 
 
 def remedies_of(case: DisclosureRequest) -> list[Remedy]:
-    """One for each holder; none until a grant was notified or ruled."""
+    """Return a Remedy for each holder that must correct or suspend data; [] until a grant was notified or ruled."""
     if case.kind == RequestKind.DISCLOSURE or not (granted := list(_GRANTS.filter(case=case).select_related("case"))):
         return []
     holding = _HOLDING.filter(case=case).annotate(grant=Subquery(_OF_REFERRAL.values("pk")))
@@ -62,13 +69,15 @@ def remedies_of(case: DisclosureRequest) -> list[Remedy]:
 
 
 def remedy_of(holder: Referral | DisclosureRequest) -> Remedy | None:
-    """None where nothing is asked of it."""
+    """Return the correction or suspension required of this holder, or None if there is none."""
     case = holder.case if isinstance(holder, Referral) else holder
     return next((one for one in remedies_of(case) if one.holder == holder), None)
 
 
 def remedied_on(case: DisclosureRequest) -> date | None:
-    """Since when all that was granted is done; None while it is not."""
+    """Return the day by which everything granted was carried out; None while any is outstanding or
+    nothing was granted.
+    """
     remedies = remedies_of(case)
     if any(one.is_owed for one in remedies):
         return None

@@ -1,4 +1,4 @@
-"""Say what is agreed about the handing over of a notified decision, what it costs, and who must act next."""
+"""Works out what is agreed about the handover of a notified disclosure, what it costs, and who must act next."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -31,7 +31,7 @@ from disclosures.models import (
 from disclosures.redaction.page_references import sheets_of
 from nerima_core.common.wareki import format_date
 
-REVIEW_AFTER = timedelta(days=30)  # a wait without a deadline comes up again then
+REVIEW_AFTER = timedelta(days=30)  # a wait without a deadline is reviewed after this
 
 
 class Stage(Enum):
@@ -66,7 +66,7 @@ class Plan:
 
     @property
     def is_offered(self) -> bool:
-        """Return whether the requester was told that something is disclosed, and can still get it."""
+        """Whether the requester was notified that something is disclosed, and can still receive it."""
         outcome = self.outcome
         return bool(
             self.decision.discloses and first_told_on(outcome) and not (outcome.case.lapsed_on or outcome.is_replaced)
@@ -96,12 +96,14 @@ class Plan:
 
     @property
     def due_documents(self) -> list[Disclosed]:
-        """After a reading, the documents whose copies can still be asked for are due."""
+        """The documents still to be handed over or, if none are, those that were only viewed and can
+        still be copied.
+        """
         return [row for row in self.documents if row.is_left] or [row for row in self.documents if not row.is_copied]
 
     @cached_property
     def returned(self) -> Execution | None:
-        """Return the posting whose copies are back at the office."""
+        """The execution whose posted copies came back undelivered and are still at the office, or None."""
         if self.documents:
             postings = self.executions if any(row.is_returned for row in self.documents) else []
         else:
@@ -114,7 +116,7 @@ class Plan:
 
     @property
     def method(self) -> str:
-        """Return the agreed method, which is empty until there is one."""
+        """The agreed method of disclosure, or "" until there is one."""
         if self.application:
             return self.application.method
         return self.outcome.case.wished_method if self._is_wish_granted else ""
@@ -131,19 +133,22 @@ class Plan:
 
     @cached_property
     def preparation_days(self) -> int | None:
-        """Return the days that the notice named for sending by the agreed method."""
+        """The number of days that the notice gave for sending by the agreed method, or None if it gave none."""
         told = told_by(self.letter)
         return told.online_days if self.method == Method.ONLINE else told.preparation_days
 
     def why_early(self, day: date) -> str:
-        """Return a sentence if a visit on that day was neither offered nor agreed."""
+        """Return a message if a visit on `day` is earlier than the days offered in the notice or agreed, else ""."""
         if not self.offered_days or day >= min(self.offered_days[0], self.wished_on or date.max):
             return ""
         return f"通知書では、{format_date(self.offered_days[0], 'weekday')}から実施できると案内しています。"
 
     @cached_property
     def schedule(self) -> FeeSchedule | None:
-        """The prices that the letter named hold, even if they have changed since."""
+        """The fee schedule in force on the notice's date, even if prices have changed since, or else today's.
+
+        None if there is no schedule, or if the assembly issued the notice.
+        """
         if self.letter is None:
             return schedule_on(self.today)
         if is_outside_the_act(self.outcome.case, self.letter.organ):
@@ -157,7 +162,10 @@ class Plan:
 
     @cached_property
     def is_for_some_sheets(self) -> bool:
-        """A 申出 for less than all copies cost is for some of them, and does not say how many."""
+        """Whether the application (申出) is for only some sheets, as its cost is below that of all copies.
+
+        It does not say how many.
+        """
         application = self.application
         if application is None or application.copy_cost is None or not self.has_unmet_application or self.returned:
             return False
@@ -171,7 +179,11 @@ class Plan:
         return handed_quantity(self.returned) if self.returned and not counted else counted
 
     def copy_cost(self, method: str, documents: Collection[Disclosed], quantity: Quantity) -> int | None:
-        """Copies that came back were charged when they were posted."""
+        """Return the cost in yen of copying the documents by `method`, or None if it cannot be computed.
+
+        A cost entered in the application takes precedence. Returned copies are free, since they were charged when
+        posted.
+        """
         application = self.application if self.has_unmet_application else None
         if application and application.method == method and application.copy_cost is not None:
             return application.copy_cost
@@ -181,7 +193,9 @@ class Plan:
         return cost_of(quantity, self.schedule, method)
 
     def postage(self, method: str) -> int | None:
-        """Return None where neither the notice nor a 申出 has it."""
+        """Return the postage in yen: 0 unless `method` is by post, and None if neither the notice nor an application
+        has it.
+        """
         if method != Method.SENDING:
             return 0
         if self.application and self.application.method == method:
@@ -190,7 +204,7 @@ class Plan:
 
     @cached_property
     def cost(self) -> int | None:
-        """Return the cost of what is due, with its postage, or None where it cannot be computed."""
+        """The cost in yen of the due documents including postage, or None if it cannot be computed."""
         copy_cost = self.copy_cost(self.method, self.due_documents, self.quantity(self.due_documents))
         postage = self.postage(self.method)
         return None if copy_cost is None or postage is None else copy_cost + postage
@@ -205,7 +219,11 @@ class Plan:
 
     @property
     def is_cost_told(self) -> bool | None:
-        """Return None where the notice is of an earlier release or was made elsewhere, and nobody has said."""
+        """Whether the requester has been told the current cost.
+
+        None if there is no known cost to tell, or if the notice is from an earlier release or another system and no
+        cost was told separately.
+        """
         told = told_by(self.letter)
         told_apart = self.outcome.case.told_cost
         if told_apart is None and not told.is_stored:
@@ -229,7 +247,7 @@ class Plan:
 
     @property
     def until(self) -> date:
-        """Return the last day on which the office only waits."""
+        """The last day on which the office simply waits for the requester."""
         if self.stage == Stage.VISIT and self.wished_on:
             return self.wished_on
         if self.application:
@@ -242,7 +260,9 @@ class Plan:
 
 
 def plans_of(case: DisclosureRequest, awaited: Sequence[AwaitedExecution], today: date) -> list[Plan]:
-    """Return those of the `awaited` disclosures, and of the decisions whose copies were asked for after a reading."""
+    """Return a handover Plan for each `awaited` disclosure, and for each decision whose copies were requested after
+    viewing.
+    """
     outcomes = [row.outcome for row in awaited]
     plans = [Plan(outcome, today) for outcome in outcomes]
     for outcome in prefetches.standing(case, "outcomes"):

@@ -1,4 +1,4 @@
-"""Which documents of a decision were shown, handed out or given up, and which are left."""
+"""Works out which documents of a decision were viewed, handed over or given up, and which remain."""
 
 from datetime import date
 from typing import NamedTuple
@@ -12,32 +12,41 @@ from nerima_core.common.request_cache import request_cache_scope
 
 
 class Disclosed(NamedTuple):
-    """A disclosed document. `methods`: those by which it was disclosed as the decision in force has it."""
+    """A disclosed document and the state of its handover.
+
+    `methods` has the methods by which it was handed over in the form that the decision in force allows.
+    """
 
     document: Document
     name: str
     methods: set[str]
     is_given_up: bool
-    is_returned: bool = False  # its copy was made and charged, and came back by post
+    is_returned: bool = False  # its copy was made and charged, but came back undelivered
 
     @property
     def is_left(self) -> bool:
-        """Whether it keeps the request from being closed."""
+        """Whether the document still has to be handed over, which keeps the request from being closed."""
         return (self.is_returned or not self.methods) and not self.is_given_up
 
     @property
     def is_copied(self) -> bool:
-        """Whether the requester has a copy, so that another would be charged a second time."""
+        """Whether the requester has a copy of the document, so that another one would be charged again."""
         return bool(self.methods - {Method.READING})
 
 
 def document_names(case: DisclosureRequest) -> dict[Document, str]:
-    """As the request's page counts them; a title is encrypted."""
+    """Return a dict from each document to a label such as 文書1, numbered as on the request's page.
+
+    Titles are encrypted.
+    """
     return {one: f"文書{number}" for number, one in enumerate(prefetches.standing(case, "documents"), 1)}
 
 
 def parts_key(document: Document) -> int:
-    """Changes with what is withheld of it, and with a ruling until the parts after it are entered."""
+    """Return a keyed hash of the document's withheld parts, which shows whether an earlier handover still applies.
+
+    It also changes with a ruling, until the parts withheld after the ruling are entered.
+    """
     rows = [one for one in prefetches.standing(document.case, "withholdings") if one.document_id == document.pk]
     parts, ruling = [(one.opened("part"), one.ground_id) for one in rows], None
     if prefetches.standing(document.case, "appeals") and (basis := basis_of(document)).appeal:
@@ -48,7 +57,10 @@ def parts_key(document: Document) -> int:
 
 @request_cache_scope()
 def disclosed_by(outcome: Outcome) -> list[Disclosed]:
-    """An execution of an earlier release names no documents, and counts for all those of its decision."""
+    """Return the documents that the decision discloses, each with the state of its handover.
+
+    An execution from an earlier release lists no documents, and counts for all those of its decision.
+    """
     case, decision = outcome.case, decision_in_force(outcome)
     names = {one: name for one, name in document_names(case).items() if one.outcome_id == outcome.pk}
     if not names or not decision.discloses or case.erased_on:
@@ -60,7 +72,7 @@ def disclosed_by(outcome: Outcome) -> list[Disclosed]:
     rows = [row for row in rows if not (row.execution and row.execution.is_removed)]
     found = []
     for document, name in names.items():
-        if decision.appeal and basis_of(document).obstacle == NOT_DISCLOSED:  # another 実施機関's refusal stands
+        if decision.appeal and basis_of(document).obstacle == NOT_DISCLOSED:  # another organ's refusal remains
             continue
         key = (document.pk, parts_key(document))
         own = {row.execution for row in rows if (row.document_id, row.parts_key) == key}
@@ -72,18 +84,21 @@ def disclosed_by(outcome: Outcome) -> list[Disclosed]:
 
 
 def told_disclosures(case: DisclosureRequest) -> list[list[Disclosed]]:
-    """The documents of each decision that can be carried out."""
+    """Return a list of the disclosed documents for each notified decision; [] if the request has lapsed."""
     outcomes = [] if case.lapsed_on else prefetches.standing(case, "outcomes")
     return [disclosed_by(one) for one in outcomes if first_told_on(one)]
 
 
 def documents_left(case: DisclosureRequest) -> list[Disclosed]:
-    """Of all decisions."""
+    """Return the disclosed documents, across all the request's decisions, that still have to be handed over."""
     return [one for some in told_disclosures(case) for one in some if one.is_left]
 
 
 def present_application(outcome: Outcome) -> Application | None:
-    """Return the latest 申出 about the decision in force, unless the copies that it asked for have come back."""
+    """Return the latest application (申出) for the handover of the decision in force, or None.
+
+    It is also None if the copies sent for that application came back undelivered.
+    """
     applications: list[Application] = prefetches.of(outcome, "applications")
     if not applications:
         return None

@@ -1,6 +1,6 @@
-"""Set the payments for a decision against what its executions charge.
+"""Balances the payments for a decision against the charges of its executions.
 
-An execution that was stored with its own `paid_on` and no `charge` has paid for itself, and stays outside.
+An execution that was stored with its own `paid_on` and no `charge` counts as paid, and is left out.
 """
 
 from collections.abc import Mapping
@@ -20,7 +20,10 @@ class Settlement:
 
 
 class Account:
-    """A decision shares its account with those that it has replaced, so that no payment is lost with them."""
+    """The balance of payments and charges for a decision's copies.
+
+    A decision shares its account with those that it replaced, so that no payment is lost.
+    """
 
     def __init__(self, outcome: Outcome) -> None:
         self.outcome = outcome
@@ -43,12 +46,12 @@ class Account:
 
     @property
     def owed(self) -> int:
-        """Return what is unpaid of the executions so far."""
+        """The amount in yen still unpaid for the executions so far."""
         return sum(settlement.owed for settlement in self.settlements.values())
 
     @property
     def credit(self) -> int:
-        """Return what was received or waived ahead of an execution."""
+        """The amount in yen that was received or waived but is not yet allocated to an execution."""
         return sum(self._unused.values())
 
     @property
@@ -56,7 +59,10 @@ class Account:
         return sum(amount for payment, amount in self._unused.items() if payment.kind == PaymentKind.RECEIVED)
 
     def _after_refunds(self) -> dict[Payment, int]:
-        """Waivers come first, so that what is left over is money."""
+        """Return the amount of each waiver and receipt, with refunds deducted from the latest receipts.
+
+        Waivers come first, so that they are used up first and any surplus is refundable money.
+        """
         waivers = {row: row.amount for row in self.payments if row.kind == PaymentKind.WAIVED}
         receipts = {row: row.amount for row in self.payments if row.kind == PaymentKind.RECEIVED}
         refunded = self.total(PaymentKind.REFUNDED)

@@ -1,4 +1,7 @@
-"""Say which copies and which postage a payment is for. Nobody has said how a part payment divides."""
+"""Works out which copies and postage a payment covers.
+
+There is no rule for splitting a partial payment between them.
+"""
 
 from collections.abc import Sequence
 from dataclasses import asdict
@@ -11,7 +14,7 @@ from disclosures.models import Execution, Method, Outcome, Payment
 
 
 def receipt_values(outcome: Outcome, amount: int, paid_on: date) -> dict[str, int]:
-    """Return the fields that keep the receipt of a new payment as it is."""
+    """Return the copy counts and postage to store on a new payment, so that its printed receipt never changes."""
     plan = Plan(outcome, paid_on)
     unpaid = [row for row, settlement in plan.account.settlements.items() if settlement.owed]
     quantity, postage = _covered(plan, amount, unpaid)
@@ -19,7 +22,10 @@ def receipt_values(outcome: Outcome, amount: int, paid_on: date) -> dict[str, in
 
 
 def paid_for(payment: Payment) -> tuple[Quantity, int]:
-    """Return the copies and the postage. They follow from the account where the payment has not stored them."""
+    """Return the quantity of copies and the postage that the payment covers.
+
+    They are derived from the account if the payment has not stored them.
+    """
     if payment.postage is not None:
         return Quantity(payment.sheets or 0, payment.colour_sheets or 0, payment.discs or 0), payment.postage
     plan = Plan(payment.outcome, payment.paid_on)

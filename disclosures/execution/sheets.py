@@ -1,4 +1,4 @@
-"""Print the slip that tells the requester what the copies cost, and the receipt for a payment."""
+"""The printed cost notice for the requester's copies, and the receipt for a payment."""
 
 from datetime import date
 
@@ -22,7 +22,10 @@ def _yen(amount: int | None) -> str:
 
 
 def _head(case: DisclosureRequest, day: date) -> dict[str, str]:
-    """The name is printed only where the caller has logged a look and set `opened_person`."""
+    """Return the header values of a cost notice or receipt.
+
+    The requester's name is included only if the caller has logged the access and set `opened_person`.
+    """
     sender = senders(None, day)
     telephone = sender["ward_telephone"] and f"電話　{sender['ward_telephone']}"
     return {

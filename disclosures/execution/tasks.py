@@ -1,4 +1,4 @@
-"""What a department has to do after a decision."""
+"""The home page task for a department that must carry out a granted correction or suspension of use."""
 
 from disclosures.execution.corrections_and_suspensions import OWED_BY_DEPARTMENT, REFERRAL_GRANTED_ON
 from disclosures.models import Referral

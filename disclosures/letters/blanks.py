@@ -1,4 +1,7 @@
-"""The blanks in a letter's text, and what may be typed there. One without a name goes by the words around it."""
+"""Find the fill-in blanks in a letter's text, and parse, validate and format the values entered for them.
+
+A blank without a stored name is identified by the text around it.
+"""
 
 import re
 import unicodedata
@@ -29,12 +32,16 @@ _NUMBERS = {
     BlankKind.YEN: re.compile(r"[¥\\]?([0-9]{1,7}|[0-9]{1,3},[0-9]{3})円?"),
 }
 _MONTH_DAY = re.compile(r"([0-9]{1,2})[月/.-][0-9]{1,2}(?:日|$|(?=\())")
-# A day without a year that lies less than this behind the letter is a past day, not one of next year.
+# A date without a year that is less than this long before the letter's date is read as past, not as next year's.
 _HALF_YEAR = timedelta(days=183)
 
 
 class Blank(NamedTuple):
-    """`name`: what its line calls it; `before` and `after`: the words up to the next blank; `key`: its stored name."""
+    """A fill-in blank in a letter's text.
+
+    `name` is its caption in the line. `before` and `after` are the text on each side, up to the neighbouring blank.
+    `key` is the name under which its value is stored, if any.
+    """
 
     name: str
     before: str
@@ -43,7 +50,9 @@ class Blank(NamedTuple):
 
     @property
     def label(self) -> str:
-        """「開始時刻」 for the first blank of 「・時間　（記入してください）時から…」."""
+        """The label of the blank's form field, e.g. 「開始時刻」 (start time) for the first blank of an opening-hours
+        line.
+        """
         if self.key:
             return NAMED[self.key].label
         end = "開始" if self.after.removeprefix(HOUR).startswith(FROM) else "終了"
@@ -55,7 +64,7 @@ class Blank(NamedTuple):
 
     @property
     def kind(self) -> BlankKind | None:
-        """What it holds; None for free text."""
+        """The kind of value that the blank takes (date, time, number of days or yen), or None for free text."""
         if self.key:
             return NAMED[self.key].kind
         if self.after.startswith((FROM, UNTIL)):
@@ -66,14 +75,16 @@ class Blank(NamedTuple):
 
     @property
     def help_text(self) -> str:
-        """For its field."""
         if self.key == "postage":
             return f"{HELP[BlankKind.YEN]}。{_WHY_POSTAGE}"
         return HELP[self.kind] if self.kind else ""
 
 
 def blanks_of(text: str, heading: str = "", keys: Sequence[str] | None = None) -> list[Blank]:
-    """In their order; `heading` names those that their line does not. `keys` holds the stored name of each."""
+    """Return the fill-in blanks of `text` in order.
+
+    `heading` is the caption for blanks whose line has none. `keys` gives the stored name of each blank.
+    """
     found = []
     for line in text.splitlines():
         name = heading
@@ -87,7 +98,7 @@ def blanks_of(text: str, heading: str = "", keys: Sequence[str] | None = None) -
 
 
 def likely_name(blank: Blank) -> str:
-    """Return the name that the words around a blank suggest, in a layout or a draft that gives it none."""
+    """Guess the stored name of an unnamed blank, such as "first_day", from the text around it; "" if unknown."""
     is_start = blank.after.removeprefix(HOUR).startswith(FROM)
     if blank.kind == BlankKind.DAY and "実施できる" in blank.name:
         return "first_day" if is_start else "last_day"
@@ -103,7 +114,10 @@ def likely_name(blank: Blank) -> str:
 def read(
     text: str, typed: Sequence[str], paper_day: date, keys: Sequence[str] | None = None
 ) -> tuple[list[str], dict[int, str]]:
-    """What was typed for each blank as the letter spells it, and what is wrong, by the blank's position."""
+    """Validate the input for each blank of `text`, and format it as the letter prints it.
+
+    Return the formatted values, and a dict from a blank's position to its error message.
+    """
     blanks = blanks_of(text, keys=keys)
     texts = list(typed)
     errors = {}
@@ -120,7 +134,7 @@ def read(
 
 
 def filled(text: str, values: Sequence[str], keys: Sequence[str] | None = None) -> str:
-    """`text` with one value of `read` for each blank; an empty value leaves its blank."""
+    """Return `text` with its blanks filled with `values`, as returned by `read`. An empty value leaves its blank."""
     first, *rest = text.split(TO_FILL)
     return first + "".join(
         value + _behind(blank, part) if value else TO_FILL + part
@@ -129,7 +143,7 @@ def filled(text: str, values: Sequence[str], keys: Sequence[str] | None = None) 
 
 
 def value_of(kind: BlankKind, typed: str, paper_day: date, before: str = "") -> str:
-    """Return what was typed as it is stored: a day or a time in ISO form, or figures. Raises ValidationError."""
+    """Parse the input for a blank into its stored form: an ISO date, an ISO time or digits. Raises ValidationError."""
     plain = "".join(unicodedata.normalize("NFKC", typed).split()).removesuffix(FROM).removesuffix(UNTIL)
     if kind == BlankKind.DAY:
         return _day(plain, paper_day).isoformat()
@@ -139,7 +153,7 @@ def value_of(kind: BlankKind, typed: str, paper_day: date, before: str = "") -> 
 
 
 def coming_value_of(kind: BlankKind, typed: str, paper_day: date, before: str = "") -> str:
-    """As `value_of`, but a day before the letter's own is refused."""
+    """Parse the input for a blank into its stored form, and reject a date earlier than the letter's (`paper_day`)."""
     value = value_of(kind, typed, paper_day, before)
     if kind == BlankKind.DAY and date.fromisoformat(value) < paper_day:
         raise ValidationError(f"書類の日付（{format_date(paper_day)}）以後の日を入力してください。")
@@ -147,7 +161,7 @@ def coming_value_of(kind: BlankKind, typed: str, paper_day: date, before: str = 
 
 
 def spelled(kind: BlankKind, value: str, before: str = "") -> str:
-    """Return a stored value as a letter prints it after the words `before`."""
+    """Format a stored date, time or number as a letter prints it. `before` is the text that precedes the blank."""
     if kind == BlankKind.DAY:
         return format_date(date.fromisoformat(value))
     if kind != BlankKind.HOUR:
@@ -158,7 +172,7 @@ def spelled(kind: BlankKind, value: str, before: str = "") -> str:
 
 
 def is_filling_of(line: str, pattern: str) -> bool:
-    """Whether `line` is `pattern` with something in its blanks."""
+    """Return whether `line` equals `pattern` with its blanks filled in."""
     first = pattern.split(TO_FILL)[0]
     *between, last = (_behind(blank, blank.after) for blank in blanks_of(pattern))
     if not (line.startswith(first) and line.endswith(last)):
@@ -172,7 +186,10 @@ def is_filling_of(line: str, pattern: str) -> bool:
 
 
 def _behind(blank: Blank, words: str) -> str:
-    """A time brings its own 時, since minutes may follow it."""
+    """Return the text after a blank, without its leading 時 (o'clock) if the blank is a time.
+
+    A formatted time includes its own 時, because minutes may follow it.
+    """
     return words.removeprefix(HOUR) if blank.kind == BlankKind.HOUR else words
 
 
@@ -185,7 +202,7 @@ def _day(text: str, paper_day: date) -> date:
 
 
 def _half_of_day(before: str) -> str:
-    """A layout may print 午前 or 午後 before the blank itself."""
+    """Return 午前 (a.m.) or 午後 (p.m.) if the text before a blank ends with it, otherwise ""."""
     return before[-2:] if before.endswith(("午前", "午後")) else ""
 
 
@@ -203,7 +220,10 @@ def _number(text: str, kind: BlankKind) -> str:
 
 
 def _reversed(blanks: Sequence[Blank], values: dict[int, str]) -> Iterator[tuple[int, str]]:
-    """Days and times in ISO form compare as texts."""
+    """Yield (position, error message) for each end date before its start, and each end time not after its start.
+
+    The values are in ISO form, so they compare as strings.
+    """
     for place, end in values.items():
         blank = blanks[place]
         start = values.get(place - 1)

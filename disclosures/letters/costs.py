@@ -1,4 +1,4 @@
-"""What a letter that discloses says of the cost of copies, from the municipality's 手数料と費用."""
+"""Build a disclosure notice's text on the cost of copies from the municipality's fee schedule (手数料と費用)."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -15,7 +15,11 @@ from nerima_core.common import municipality
 
 
 def cost_facts(letter: Letter, sheets: Mapping[Document, int | None]) -> dict[str, str]:
-    """Return the facts about copies. The assembly's costs are those of its own ordinance."""
+    """Return a letter's placeholder values for the cost of copies and how to pay it.
+
+    `sheets` maps each document to its sheet count. The assembly (議会) charges under its own ordinance, so its letters
+    state no amount.
+    """
     due = [document for document in sheets if not _is_delivered(letter, document)] or list(sheets)
     quantities = [quantity_of(document, sheets[document]) for document in due]
     has_discs = any(quantity.discs for quantity in quantities)
@@ -35,7 +39,9 @@ def cost_facts(letter: Letter, sheets: Mapping[Document, int | None]) -> dict[st
 
 
 def _is_delivered(letter: Letter, document: Document) -> bool:
-    """Return whether the requester got its copy under an earlier decision, which this one leaves as it is."""
+    """Return whether the requester got the document's copy under an earlier decision, and its withheld parts are
+    unchanged.
+    """
     appeal = letter.appeal if letter.follows_ruling else None
     if not (appeal or (letter.outcome and letter.outcome.earlier_id)):
         return False

@@ -1,4 +1,4 @@
-"""Which letter a request's page shows, and offers to print, while its step has none of its own."""
+"""Choose the letter that a request's page shows and offers to print when the current step has no letter of its own."""
 
 from collections.abc import Sequence
 
@@ -13,20 +13,23 @@ from nerima_core.dispatches.steps import UNDER_WAY
 
 @request_cached
 def marks_in(case: DisclosureRequest) -> dict[int, str]:
-    """`LETTERS.marks` of all its letters."""
+    """Return a dict from letter id to a label such as 「決定取消済」, for the request's letters that
+    have become void.
+    """
     return LETTERS.marks([one.pk for one in prefetches.every(case, "letters")])
 
 
 def offered_letter(case: DisclosureRequest, letters: Sequence[Letter]) -> Letter | None:
-    """The one that was issued last, unless a later draft is under way; none whose ground was cancelled or changed.
+    """Return the letter to show on the request's page: the last one issued, or a later draft; None if none qualifies.
 
-    Once it is sent, only a letter about a decision stays, and only until the closing.
+    Letters whose basis was cancelled or changed are skipped. A sent letter qualifies only if it is about a decision,
+    and only until the request is closed.
     """
     keeps_sent = case.status == RequestStatus.DECIDED
     live = [one for one in letters if one.stage in UNDER_WAY or (keeps_sent and one.outcome_id and one.sent_on)]
     live = [one for one in live if one.pk not in marks_in(case) and one.stage != Status.REPLACED]
     issued = {one.pk: one for one in live if one.status == PaperStatus.ISSUED}
-    if len(issued) > 1:  # neither their dates nor their keys are in the order of issue
+    if len(issued) > 1:  # neither dates nor ids give the order of issue, so use the history
         last = Letter.history.filter(id__in=issued, status=PaperStatus.ISSUED).latest("history_id").id
         issued = {last: issued[last]}
     drafts = [one for one in live if one.status == PaperStatus.DRAFT]

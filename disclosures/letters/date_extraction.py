@@ -1,4 +1,4 @@
-"""The days that the text of a letter names."""
+"""Extract dates and section texts from a letter."""
 
 import json
 import re
@@ -11,13 +11,13 @@ from disclosures.models import Letter, LetterKind
 from nerima_core.common.wareki import DateTextError, parse
 
 EXECUTE_ON = "execute_on"
-# They tell a third party on which day the data is disclosed (法第86条第3項, 第107条第1項).
+# Letters that notify a third party of the date on which the data is disclosed (法第86条第3項, 第107条第1項).
 ANNOUNCING = (LetterKind.THIRD_PARTY_TOLD, LetterKind.RULING_TOLD)
 _DAY = re.compile(r"((?:(?:令和|R)(?:\d+|元)|\d{4})[年./-])?(\d{1,2})(?(1)[月./-]|[月/])(\d{1,2})(?!\d)")
 
 
 def days_in(text: str, since: date) -> Iterator[date]:
-    """The days that `text` names; one without a year is the next such day from `since`."""
+    """Yield the dates written in `text`. A date without a year is read as its next occurrence on or after `since`."""
     for match in _DAY.finditer(unicodedata.normalize("NFKC", text)):
         year, month, day = match.groups()
         with suppress(DateTextError, ValueError):
@@ -30,6 +30,6 @@ def days_in(text: str, since: date) -> Iterator[date]:
 
 
 def section_of(letter: Letter | None, key: str) -> str:
-    """What a stored letter says in one section; empty where there is no such letter or section."""
+    """Return the text of one section of a stored letter, or "" if `letter` is None or has no such section."""
     sections = json.loads(letter.opened("words"))["sections"] if letter else []
     return "".join(one["text"] for one in sections if one["key"] == key)

@@ -1,4 +1,4 @@
-"""What a letter tells of a decision beside its tables: the typed reason, and the part that is not held."""
+"""The texts of a decision in a letter, apart from its tables: the entered reason, and the part not held (不存在)."""
 
 import re
 
@@ -7,13 +7,15 @@ from disclosures.decisions.outcomes import SHOWING
 from disclosures.models import Letter, LetterKind, Outcome, OutcomeKind, Ruling
 from nerima_core.printing.prose.placeholders import alphanumerics
 
-# A withheld part as a line of a reason: 「部分」　条文　理由.
+# Splits a reason's line about a withheld part into 「part」, article and reason.
 _PART_LINE = re.compile(r"((?:「.*?」　)?)((?:[^\s。]*第\d+条[^\s。]*　)?)(.*)")
 _SENTENCE = re.compile(r"[^。]+。?")
 
 
 def decision_facts(letter: Letter, outcome: Outcome) -> dict[str, str]:
-    """Return `remarks`, `absent_part` and `absent_reason`, as far as this letter's reader gets them."""
+    """Return the placeholder values `remarks`, `absent_part` and `absent_reason` that apply to this
+    letter's addressee.
+    """
     if letter.is_to_third_party or _withholds_nothing_itself(letter, outcome):
         return {}
     facts = {}
@@ -27,24 +29,31 @@ def decision_facts(letter: Letter, outcome: Outcome) -> dict[str, str]:
 
 
 def absent_line(letter: Letter) -> str:
-    """Return the part that is not held as a line of the reason, for the papers of an appeal."""
+    """Return a reason line about the requested data that is not held (不存在), for an appeal's letters; "" if none."""
     if letter.outcome is None or not letter.outcome.absent_part:
         return ""
     return f"「{letter.outcome.opened('absent_part')}」　不存在　{letter.outcome.opened('absent_reason')}"
 
 
 def hides_titles(letter: Letter) -> bool:
-    """Return whether the reader must not learn the titles. The 審査会 gets them, and so does who has won."""
+    """Return whether the letter must omit the titles of the requested documents.
+
+    The review board (審査会) always gets them, and so does an appellant who has won disclosure.
+    """
     if letter.outcome is None or letter.kind == LetterKind.CONSULTATION:
         return False
     if letter.appeal and letter.follows_ruling:
-        # A ruling against a 存否応答拒否 says only that the existence must be told. Nobody has cleared the titles.
+        # A ruling against a refusal to confirm existence (存否応答拒否) only requires saying whether the data exists.
+        # Nobody has checked that the titles can be disclosed.
         return letter.outcome.kind == OutcomeKind.EXISTENCE_REFUSED and letter.appeal.new_kind == OutcomeKind.REFUSED
     return letter.outcome.hides_titles
 
 
 def without_repeats(reason: str, own: str) -> str:
-    """Drop from the parts' lines in `reason` the sentences of `own`, the decision's own reason, which begins it."""
+    """Return `reason` with sentences that repeat `own` removed from its lines about withheld parts.
+
+    `own` is the decision's overall reason. Nothing is removed unless `reason` begins with it.
+    """
     if not own or not reason.startswith(f"{own}\n"):
         return reason
     lines = [own]
@@ -59,13 +68,21 @@ def without_repeats(reason: str, own: str) -> str:
 
 
 def _withholds_nothing_itself(letter: Letter, outcome: Outcome) -> bool:
-    """The reasons of a shared 部分開示 are given by the 実施機関 that withholds something."""
+    """Return whether the letter is a full-disclosure notice within a partial disclosure (部分開示) shared by several
+    organs.
+
+    Only the organ (実施機関) that withholds something gives the reasons.
+    """
     is_first_notice = letter.kind == LetterKind.DECISION and letter.appeal is None
     return is_first_notice and outcome.kind == OutcomeKind.PARTIAL and letter.layout_code.endswith(OutcomeKind.FULL)
 
 
 def _is_revoked_whole(letter: Letter) -> bool:
-    """A ruling that opens named parts, or is won by a third party, leaves standing that another part is not held."""
+    """Return whether the letter follows a ruling that revokes the whole decision.
+
+    A ruling that discloses only named parts, or that a third party won, does not revoke the finding that some data is
+    not held.
+    """
     appeal = letter.appeal
     if appeal is None or not letter.follows_ruling or appeal.is_by_third_party:
         return False

@@ -1,4 +1,4 @@
-"""What a letter that discloses need not be told again: the office's settings, and the purposes in the registers."""
+"""Default values for a disclosure notice, from the office's settings and the purposes of use in the registers."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -23,19 +23,24 @@ from registry.activities.models import ActivityVersion
 from registry.file_register.defaults import typed_counter
 from registry.file_register.models import PersonalFileVersion
 
-# By the code of the fact that a line prints, where the clerk finds it.
+# Maps the placeholder that a line prints to a label that says where its value comes from.
 _SOURCES = {"office": "課の設定", "copy_cost": "枚数", "payment": "手数料と費用", "reduction": "手数料と費用"}
 
 
 class Defaults:
-    """The settings for one letter. Its days count from its date, or from the end of a third party's wait."""
+    """The office's default dates, hours, place and postage for one disclosure notice.
+
+    Dates count from the letter's date, or from the end of the waiting period after a third party's objection if that is
+    later.
+    """
 
     def __init__(self, letter: Letter) -> None:
         self.policy = ExecutionPolicy.objects.first() or ExecutionPolicy()
         self.since = max(letter.paper_day, objection_period.first_day(letter) or date.min)
         documents = prefetches.standing(letter.case, "documents")
         sheets = sum(one.pages or 0 for one in documents if one.outcome_id in (None, letter.outcome_id))
-        # What cannot fit this case is asked for, and the answer is not kept for others.
+        # Settings that do not suit this request. The user is prompted for them, and the input is not saved as a
+        # default.
         self.unfit = {"postage"} if sheets > (self.policy.postage_sheets or ExecutionPolicy.USUAL_SHEETS) else set()
         if letter.case.wished_on and letter.outcome and letter.outcome.is_as_wished:
             days, first, last = (letter.case.wished_on - self.since).days, self.policy.first_day, self.policy.last_day
@@ -43,7 +48,7 @@ class Defaults:
                 self.unfit |= {"first_day", "last_day"}
 
     def of(self, blank: Blank) -> str:
-        """Empty where nothing is set, or the setting cannot fit."""
+        """Return the default text for a blank, or "" if there is no setting or it does not suit this request."""
         value = None if (name := _setting(blank)) in self.unfit else getattr(self.policy, name, None)
         if value is not None and name.endswith("_day"):
             return format_date(OfficeDays().open_day(self.since + timedelta(days=value)))
@@ -52,29 +57,31 @@ class Defaults:
         return "" if value is None else str(value)
 
     def place(self) -> str:
-        """The setting, else the counter that the ファイル簿 names."""
+        """Return the default place of disclosure: the office's setting, or else the counter named in the
+        file register.
+        """
         return self.policy.place or typed_counter(self.since)[0]
 
 
 def counter_place(day: date) -> str:
-    """A source of `common.service_counter`."""
+    """Return the place of disclosure from the office's settings, or "". Registered with `common.service_counter`."""
     return ExecutionPolicy.objects.values_list("place", flat=True).first() or ""
 
 
 def counter_places() -> list[str]:
-    """For `common.service_counter.PLACE_TRAILS`."""
+    """Return every place of disclosure ever saved in the settings, oldest first, for `service_counter.PLACE_TRAILS`."""
     return list(ExecutionPolicy.history.order_by("history_id").values_list("place", flat=True))
 
 
 def counter_hours() -> str:
-    """The hours that the letters name, as a sentence for the public; empty where there are none."""
+    """Return the counter hours from the office's settings as a phrase for the public, or "" if they are not set."""
     times = ExecutionPolicy.objects.exclude(opens="").exclude(closes="").values_list("opens", "closes").first()
     spelled = [f"{one}時" if one.isdecimal() else one for one in times or ()]
     return "開庁日の{}から{}まで".format(*spelled) if times else ""
 
 
 def new_settings(letter: Letter, filled: Iterable[tuple[Blank, str]]) -> dict[str, object]:
-    """What was typed for the settings that are still empty."""
+    """Return the values entered in a letter's blanks that can fill ExecutionPolicy fields that are still empty."""
     known = Defaults(letter)
     values: dict[str, object] = {}
     for blank, text in filled:
@@ -94,16 +101,20 @@ def _setting(blank: Blank) -> str:
 
 
 def source_of(blanks: Iterable[Blank], fact: str) -> str:
-    """Where a line of 開示の実施 comes from: the settings that fill its `blanks`, or the `fact` that it prints."""
+    """Return a label that says where a line of the disclosure section (開示の実施) gets its value.
+
+    The source is the office's settings if they fill one of `blanks`, else that of the placeholder `fact`, else the
+    layout.
+    """
     return _SOURCES.get("office" if any(map(_setting, blanks)) else fact, "様式")
 
 
 def purposes_of(letter: Letter) -> dict[Department, dict[str, str]]:
-    """For each department that holds the letter's data, the purposes of its activities and files, by their names."""
+    """Return {department: {activity or file label: purpose of use}} for the departments that have the letter's data."""
     holders = ResponsibleOrgans(letter.case)
     found: dict[Department, dict[str, str]] = {}
     own = [one for one in holders.departments() if holders.organ_of(one) == letter.organ]
-    # A request keeps the department that had it, while a reorganization moves the registers.
+    # After a reorganization, a request keeps its original department, while the register entries move to the successor.
     holder_of = {heir: one for one in own for heir in successors_on(one, letter.paper_day)} | {one: one for one in own}
     for model, register in ((ActivityVersion, "業務登録"), (PersonalFileVersion, "ファイル簿")):
         rows = model.objects.as_of(letter.paper_day).filter(department__in=list(holder_of)).exclude(purpose="")
@@ -113,7 +124,10 @@ def purposes_of(letter: Letter) -> dict[Department, dict[str, str]]:
 
 
 def earlier_purpose(letter: Letter) -> str:
-    """What the notice of the decision that this one replaces named. A supplement is about other documents."""
+    """Return the purpose of use stated in the notice of the appealed or replaced decision, or "".
+
+    A supplementary decision inherits none, because it covers other documents.
+    """
     if letter.appeal and letter.appeal.outcome:
         return _notified(letter.appeal.outcome, "purpose", organ=letter.organ)
     outcome = letter.outcome
@@ -123,7 +137,10 @@ def earlier_purpose(letter: Letter) -> str:
 
 
 def notified_postage(outcome: Outcome) -> int | None:
-    """What its notice named, which may differ from the setting; None where that is unknown."""
+    """Return the postage in yen that the decision's notice stated, or None if unknown.
+
+    It may differ from the setting.
+    """
     return told_by(prefetches.last_issued(outcome.case, LetterKind.DECISION, outcome=outcome)).postage
 
 
@@ -132,6 +149,9 @@ def _notified(outcome: Outcome, key: str, **writer: Department | None) -> str:
 
 
 def likely_purpose(found: Mapping[str, str], about: str) -> str:
-    """The only one of a department's, or the only one that `about` mentions; empty where that would be a guess."""
+    """Return the key of `found` (register entry to purpose of use) that best fits the text `about`; "" if ambiguous.
+
+    The candidates are the entries that `about` mentions, or else all entries. They must all have the same purpose.
+    """
     named = [name for name in found if re.split("「|」|（|に関する", name)[1] in about] or list(found)
     return named[0] if len({found[name] for name in named}) == 1 else ""

@@ -1,4 +1,6 @@
-"""The text of 開示の実施 (令第24条第1項): its items, and whether its days and hours can be kept."""
+"""Parse and validate the dates and hours in a notice's section on carrying out disclosure (開示の実施,
+令第24条第1項).
+"""
 
 import re
 import unicodedata
@@ -8,9 +10,9 @@ from datetime import date
 from disclosures.letters.date_extraction import days_in
 from nerima_core.common.wareki import format_date
 
-# The words by which the default layout names the items.
+# The captions of the section's items in the default layout.
 ITEMS = ("実施できる方法", "実施できる日", "時間", "場所", "準備に要する日数", "送付に要する費用")
-# The values that an item prints, whatever the layout calls it.
+# Maps each stored value's name to the item that prints it, whatever caption the layout uses.
 ITEM_OF = {
     "first_day": "実施できる日",
     "last_day": "実施できる日",
@@ -26,7 +28,10 @@ _HOURS = re.compile(f"{_CLOCK}から{_CLOCK}まで")
 
 
 def problems_of(text: str, paper_day: date, stored: Mapping[str, str | None]) -> Iterator[str]:
-    """Judge the `stored` days and hours. Where they are unknown, a text that plainly cannot be kept is refused."""
+    """Yield an error message for offered dates before the letter's date, and for date or time ranges that are reversed.
+
+    The `stored` values are checked where they are known. Otherwise the dates and hours written in `text` are checked.
+    """
     first = stored.get("first_day")
     last = stored.get("last_day")
     if first and last:
@@ -64,13 +69,16 @@ def _too_early(paper_day: date) -> str:
 
 
 def offered_days(text: str, paper_day: date) -> list[date]:
-    """Return the days that bound the period in which the requester may come, in their order."""
+    """Return the sorted dates in the lines of `text` that say when the requester may visit."""
     lines = [line for line in text.splitlines() if ITEMS[1] in line]
     return sorted(day for line in lines for day in days_in(line, paper_day))
 
 
 def hours_in(text: str) -> dict[str, str]:
-    """`opens` and `closes` as a letter spells them; empty unless `text` names exactly one period."""
+    """Extract the opening hours from `text` as {"opens": …, "closes": …}, formatted as a letter prints them.
+
+    Return {} unless `text` contains exactly one time range.
+    """
     plain = unicodedata.normalize("NFKC", text)
     found = _HOURS.findall(re.sub("(?:[~〜]|から)([午前後0-9:時分半]+)(?:まで)?", r"から\1まで", plain))
     if len(found) != 1:

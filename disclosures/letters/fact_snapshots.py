@@ -1,4 +1,7 @@
-"""What a letter was drafted from (history.facts). The snapshot is part of its words, and so encrypted with them."""
+"""Snapshot the request data that a letter was drafted from, and detect later differences (see history.facts).
+
+The snapshot is stored in the letter's `words`, and is therefore encrypted with them.
+"""
 
 import operator
 import re
@@ -36,9 +39,9 @@ from nerima_core.printing.prose.paste_cleanup import BAR, clean
 from nerima_core.printing.prose.placeholders import alphanumerics, is_unfilled
 from nerima_core.web.blockers import Blocker
 
-# These follow the letter's date, or are the office's own details, which a caution covers.
+# Not compared: these derive from the letter's date, or are the office's own details, which a warning covers.
 _NOT_COMPARED = {"apply_by", "execute_on", "ward", "hall", "issuer", "office", "ward_address", "ward_telephone"}
-# The days, amounts and names that a section must print as the request has them.
+# The dates, amounts and names that a section must print exactly as the request records them.
 _FIXED = (
     "due", "first_due", "part_by", "rest_by", "whole_by", "correct_by", "answer_by", "order_by", "copy_cost",
     "apply_by", "special", "transferred_to",
@@ -52,7 +55,10 @@ _EARLIER = {"to_name": "name", "to_postcode": "postcode", "to_address": "address
 
 
 def present_facts(letter: Letter, words: Words, person: Mapping[str, str]) -> list[Fact]:
-    """The addressee first. Without the pages of the marks, for which a letter does not wait."""
+    """Return the current values of the letter's placeholders as facts for comparison, the addressee first.
+
+    The page numbers of redactions are omitted, because a letter may be drafted before the redaction is done.
+    """
     dated = copy(letter)
     dated.paper_day = counted_from(letter, words)
     values = facts_of(dated, person, names_pages=False) | {"signature": signature(letter.organ, letter.paper_day)}
@@ -67,16 +73,16 @@ def present_facts(letter: Letter, words: Words, person: Mapping[str, str]) -> li
 
 
 def with_snapshot(letter: Letter, words: Words, person: Mapping[str, str]) -> Words:
-    """The words of a new draft, with the facts that it prints."""
+    """Return a new draft's `words` plus a snapshot of the facts that it prints."""
     placed = drafting.places_of(letter)
     printed = {"signature", "redecision"}.union(*placed.values())
     if drafting.has_address(letter):
         printed |= {"postcode", "address"}
-    if letter.outcome and letter.outcome.is_draft:  # its approver decides on these, whether it prints them or not
+    if letter.outcome and letter.outcome.is_draft:  # the approver decides on these, printed or not
         printed |= {"documents", "withheld"}
     stored = snapshot(fact for fact in present_facts(letter, words, person) if fact.name in printed)
     words = words | {redraft_merge.FACTS: stored}
-    reasons = _REASONS if letter.kind in (LetterKind.DECISION, *TERMS) else ()  # an appeal's papers argue further
+    reasons = _REASONS if letter.kind in (LetterKind.DECISION, *TERMS) else ()  # an appeal's letters may add arguments
     fixed = {
         name: one["key"]
         for one in words["sections"]
@@ -88,7 +94,10 @@ def with_snapshot(letter: Letter, words: Words, person: Mapping[str, str]) -> Wo
 
 
 def _known(letter: Letter, words: Words, name: str) -> str:
-    """The last day to apply follows the letter's date, so the snapshot lacks it."""
+    """Return the recorded value of the fact `name` from the draft's snapshot.
+
+    The application deadline (`apply_by`) is computed instead, because it derives from the letter's date.
+    """
     return (
         apply_by(letter.case, counted_from(letter, words))
         if name == "apply_by"
@@ -98,12 +107,15 @@ def _known(letter: Letter, words: Words, name: str) -> str:
 
 @request_cache_scope()
 def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
-    """What the request says otherwise than when the draft was made. The caller logs the look before it shows this."""
+    """Return the facts that have changed in the request since the draft was made; [] for a letter that is not a draft.
+
+    The caller must write the access log before showing the result.
+    """
     if letter.status != PaperStatus.DRAFT:
         return []
     subjects = subjects_of(letter.case, with_own=letter.kind == LetterKind.OWN)
     writers = [subject.organ for subject in subjects if subject.is_told_by(letter)]
-    if not writers:  # what it tells was taken back, which no new draft mends
+    if not writers:  # the letter's subject was revoked, so redrafting would not help
         return []
     if letter.layout_code and letter.organ not in writers:
         return [ChangedFact("情報を保有する実施機関", organ_name(letter.organ), "、".join(map(organ_name, writers)))]
@@ -121,7 +133,10 @@ def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
 
 
 def _is_only_reworded(letter: Letter, change: ChangedFact) -> bool:
-    """A draft of an earlier release may give a reason twice, or cite two days. It is true, and keeps its approval."""
+    """Return whether a changed fact differs only by an earlier release's wording: a repeated reason or two cited dates.
+
+    Such a draft is still correct, and keeps its approval.
+    """
     if as_notified(change.before) == change.after:
         return True
     reasons = [letter.outcome.opened("reason")] if letter.outcome else []
@@ -131,7 +146,10 @@ def _is_only_reworded(letter: Letter, change: ChangedFact) -> bool:
 
 
 def new_addressee(letter: Letter, words: Words) -> list[ChangedFact]:
-    """Of an issued letter that has not left. It stays as it is, but must not be posted so."""
+    """Return the changes to the addressee's name or address since drafting, for an issued letter not yet delivered.
+
+    The issued letter stays unchanged, but must not be posted to the old address.
+    """
     stages = [Status.ISSUED] if letter.is_resent_as_issued else [Status.ISSUED, UNDELIVERED]
     if redraft_merge.FACTS not in words or letter.stage not in stages:
         return []
@@ -140,7 +158,7 @@ def new_addressee(letter: Letter, words: Words) -> list[ChangedFact]:
 
 
 def new_cover(letter: Letter) -> Words:
-    """For the address page of a paper that came back and leaves again as it is: today's addressee, and why."""
+    """Return the current addressee and a cover note for a returned letter that is resent unchanged; otherwise {}."""
     dispatch = Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).first() if letter.is_resent_as_issued else None
     if dispatch is None or not dispatch.returns:
         return {}
@@ -152,7 +170,7 @@ def new_cover(letter: Letter) -> Words:
 
 
 def new_figures(letter: Letter, words: Words) -> list[ChangedFact]:
-    """Of an issued notice of a decision: the sheets and the cost that the copies have now."""
+    """Return the changes to the sheet counts and copy cost since an issued decision notice was drafted."""
     is_issued = letter.kind == LetterKind.DECISION and letter.stage in (Status.ISSUED, Status.SENT, UNDELIVERED)
     if not is_issued or redraft_merge.FACTS not in words or not letter.case.copies.exists():
         return []
@@ -161,7 +179,10 @@ def new_figures(letter: Letter, words: Words) -> list[ChangedFact]:
 
 
 def _proven_changes(letter: Letter, words: Words, person: Mapping[str, str]) -> Iterator[str]:
-    """A draft of an earlier release has no snapshot, only digests of some of its parts."""
+    """Yield the labels of the facts that have demonstrably changed, for a draft that has no snapshot.
+
+    A draft of an earlier release stores only digests of some of its parts.
+    """
     with suppress(NoLayout, BrokenLayout):
         redrafted = redraft_merge.redrafted_parts(words, drafting.draft(letter, person))
         yield from (PLACES[place].label for part, place in _EARLIER.items() if part in redrafted)
@@ -172,12 +193,15 @@ def _proven_changes(letter: Letter, words: Words, person: Mapping[str, str]) -> 
 
 
 def keep_periods(words: Words, day: date) -> None:
-    """The periods that the letter tells run from `day`, whichever date it gets."""
+    """Make the letter's periods count from `day`, whatever date the letter gets.
+
+    A start that is already set is kept.
+    """
     words.setdefault(COUNTED_FROM, day.isoformat())
 
 
 def departures(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """The sections in which the typed text says otherwise than the request."""
+    """Yield a Blocker for the lead and for each section whose edited text contradicts the request's data."""
     sections = {one["key"]: one for one in words["sections"]}
     if (verdict := words.get("verdict")) and _VERDICT.findall(words["lead"]) != verdict:
         yield Blocker.in_field("lead", "前文", _DEPARTS.format("、".join(verdict)))
@@ -194,12 +218,15 @@ def departures(letter: Letter, words: Words) -> Iterator[Blocker]:
 
 
 def correctable_sections(words: Words) -> set[str]:
-    """Return the keys of the sections in which a letter that replaces an issued one may mend a slip (誤記の訂正)."""
+    """Return the keys of the sections in which a replacement letter may correct a clerical error (誤記の訂正)."""
     return {key for name, key in words.get("fixed", {}).items() if name not in _FIXED}
 
 
 def confirm_corrections(letter: Letter, words: Words, keys: Collection[str]) -> None:
-    """Note that these sections, as they read now, only mend a slip. In a first letter it is mended in the request."""
+    """Record in `words` that the current text of the sections `keys` only corrects a clerical error (誤記の訂正).
+
+    Does nothing unless the letter replaces an issued one. For a first letter, the request itself must be corrected.
+    """
     if not keys or replaced_by(letter) is None:
         return
     for section in words["sections"]:
@@ -212,7 +239,7 @@ def _is_confirmed(words: Words, key: str, text: str) -> bool:
 
 
 def rewordings(words: Words) -> Iterator[str]:
-    """A sentence for each section that has a document, a withheld part or a reason in other words than the request."""
+    """Yield a warning for each section that words a document, withheld part or reason differently from the request."""
     sections = {one["key"]: one for one in words["sections"]}
     for name, key in words.get("fixed", {}).items():
         if name in _FIXED:
@@ -235,16 +262,20 @@ def _is_reworded(name: str, known: str, typed: str) -> bool:
 
 
 def _says(letter: Letter, name: str, known: str, text: str, agree: Callable[[str, str], bool] = operator.eq) -> bool:
-    """A table has the same rows. Each title and reason must `agree`, unless it is cleared of blacked-out words."""
+    """Return whether a section's `text` matches `known`, the request's value of the fact `name`.
+
+    A table must have the same rows. Each title and reason must satisfy `agree`, unless the request's version contains
+    redacted words, which the writer has to remove.
+    """
 
     def is_same(entered: str, printed: str) -> bool:
         return agree(entered, printed) or bool(entered and hidden_in(letter.case).in_text(entered))
 
     def is_same_reason(entered: str, printed: str) -> bool:
-        """What the request leaves open is the writer's."""
+        """Return whether the printed reason matches the request's. Any text matches an empty or unfinished reason."""
         return not entered or is_unfilled(entered) or is_same(entered, printed)
 
-    if name in _REASONS:  # only a refusal's takes no further sentence, which would be a further ground
+    if name in _REASONS:  # sentences may be added, except to a refusal's reason, where they would be new grounds
         is_added_to = name not in ("reason", "absent_part") and alphanumerics(known) in alphanumerics(text)
         return is_added_to or is_same_reason(alphanumerics(known), alphanumerics(text))
     if name in _FIXED:
@@ -261,12 +292,18 @@ def _says(letter: Letter, name: str, known: str, text: str, agree: Callable[[str
 
 
 def _has_same_figures_and_negations(known: str, typed: str) -> bool:
-    """A text that is added or left out whole is no slip either."""
+    """Return whether two texts have the same numbers and negations, and are both empty or both non-empty.
+
+    Only then can their difference be a mere clerical error.
+    """
     return bool(known) == bool(typed) and _FIGURE_OR_NEGATION.findall(known) == _FIGURE_OR_NEGATION.findall(typed)
 
 
 def _is_same_article(letter: Letter, known: str, typed: str) -> bool:
-    """「第2号」 may stand for 「法第78条第1項第2号」. The writer names an unknown article, and an assembly's."""
+    """Return whether the entered citation matches the recorded one; 「第2号」 may abbreviate 「法第78条第1項第2号」.
+
+    Any citation matches if no article is recorded, or if the letter is from the assembly (議会).
+    """
     ours, theirs = re.findall(r"\d+", known), re.findall(r"\d+", typed)
     return not ours or ours[-len(theirs) :] == theirs or is_outside_the_act(letter.case, letter.organ)
 

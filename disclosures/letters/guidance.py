@@ -1,6 +1,7 @@
-"""The section that tells a requester whose wish is granted what to do next (この後の手続).
+"""The "next steps" section (この後の手続) of a notice that grants the requester's preferred method of disclosure.
 
-It adds up values of 開示の実施, so it is not edited: it is printed from the stored values each time.
+The section adds up values from the disclosure section (開示の実施), so it cannot be edited. It is rendered from the
+stored values each time.
 """
 
 import re
@@ -19,18 +20,24 @@ _MARKED = re.compile(f"{values.MARK}({'|'.join([*NAMED, TOTAL])}){values.MARK}")
 
 
 def granted_method(letter: Letter) -> str:
-    """Return the wished method if the notice grants it, which a decision after a ruling does not."""
+    """Return the requester's preferred disclosure method if the notice grants it, otherwise "".
+
+    A decision made after a ruling never grants it.
+    """
     is_granted = letter.outcome and letter.outcome.is_as_wished and not letter.appeal_id
     return letter.case.wished_method if is_granted else ""
 
 
 def guidance_facts(letter: Letter, copy_cost: int | None) -> dict[str, str]:
-    """`copy_cost` is that of the granted method, or None where it cannot be computed."""
+    """Return the placeholder values for the letter's "next steps" section (この後の手続).
+
+    `copy_cost` is the cost in yen for the granted method, or None if it cannot be computed.
+    """
     method = granted_method(letter)
     if method in AT_THE_COUNTER:
         wished_on = letter.case.wished_on
         visit = {"visit_on": format_date(wished_on)} if wished_on else {"visit_place": "窓口"}
-        return visit | {"at_office": ""}  # what to bring is said here, and not again with the 申出
+        return visit | {"at_office": ""}  # this section says what to bring, so the 申出 section need not repeat it
     facts = {}
     if method == Method.SENDING and copy_cost is None:
         facts["post_unpriced"] = str(Method.SENDING.label)
@@ -44,7 +51,7 @@ def total_mark(facts: Mapping[str, str]) -> dict[str, str]:
 
 
 def set_aside(words: values.Words, facts: Mapping[str, str]) -> None:
-    """Take the section out of those that a writer edits, and store its lines split at their values."""
+    """Move the "next steps" section out of the editable sections into `words[GUIDANCE]`, split at its placeholders."""
     for place, section in enumerate(words["sections"]):
         if section["key"] == GUIDANCE:
             words[GUIDANCE] = {
@@ -57,7 +64,7 @@ def set_aside(words: values.Words, facts: Mapping[str, str]) -> None:
 
 
 def with_guidance(words: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return the sections as they print."""
+    """Return the letter's sections for printing, with the "next steps" section rendered and put back in its place."""
     sections = list(words["sections"])
     if GUIDANCE in words:
         spelled = _spelled(words)
@@ -70,7 +77,7 @@ def with_guidance(words: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 
 def printed_total(words: Mapping[str, Any]) -> int | None:
-    """Return the sum that the letter asks for before the copies are posted, if it prints one."""
+    """Return the total in yen that the letter says must be paid before copies are posted, or None if it prints none."""
     is_printed = GUIDANCE in words and any(TOTAL in line[1::2] for line in _complete_lines(words))
     return _total(words) if is_printed else None
 

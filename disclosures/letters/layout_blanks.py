@@ -1,4 +1,4 @@
-"""Names for the blanks of 開示の実施 in a layout that has only 「（記入してください）」 there."""
+"""Name, or report, the unnamed blanks 「（記入してください）」 in a layout's disclosure section (開示の実施)."""
 
 import re
 
@@ -12,7 +12,7 @@ _FIXED_POSTAGE = re.compile(r"送付に要する費用[^、。\n]*?(\d[\d,，]*)
 
 
 def with_names(path: Path, text: str) -> str:
-    """Return a text of a layout with each blank named whose meaning is beyond doubt."""
+    """Return a layout's text with each unambiguous blank of the disclosure section replaced by a named placeholder."""
     if not _offers_execution(path, text):
         return text
     names = []
@@ -27,7 +27,9 @@ def with_names(path: Path, text: str) -> str:
 
 
 def unnamed_fault(path: Path, text: str) -> str:
-    """Return a sentence where a day, an hour or an amount would be printed and not stored."""
+    """Return an error message if a layout's text would print a date, time or amount without storing it;
+    otherwise "".
+    """
     if not _offers_execution(path, text):
         return ""
     open_lines = [line for line in text.splitlines() if TO_FILL in line and "{online}" not in line]

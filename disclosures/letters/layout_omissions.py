@@ -1,4 +1,4 @@
-"""The texts that were entered in a request for its letters, and whether a draft has them."""
+"""Detect texts that were entered in a request for its letters but are missing from a draft."""
 
 from collections.abc import Iterator
 
@@ -16,7 +16,7 @@ from nerima_core.printing import layout_parts
 from nerima_core.printing.catalog import Layout
 from nerima_core.printing.prose.placeholders import alphanumerics
 
-# The municipality's own details and the law's words, which nobody enters for a letter.
+# Placeholders for the municipality's own details and for statutory wording, which nobody enters for a letter.
 _STANDARD = {
     "kind", "act", "data", "article", "request_article", "extension_article", "mass_article", "apply_article",
     "hearing_article", "ward", "hall", "issuer", "signature", "ward_address", "ward_telephone", "office", "apply_by",
@@ -37,7 +37,10 @@ def layout_use(letter: Letter) -> LayoutUse | None:
 
 
 def undrafted(letter: Letter, words: Words) -> Iterator[str]:
-    """Warn of a text for which the layout has got a place since the draft was made, by an edit or an upgrade."""
+    """Yield a warning if the draft lacks entered text whose placeholder was added to the layout after drafting.
+
+    A layout gains placeholders through an edit or an upgrade.
+    """
     if FACTS not in words:
         return
     sections = drafting.layout_of(letter).wording["sections"]

@@ -1,4 +1,4 @@
-"""What may be wrong about letters and does not keep them from going out."""
+"""Warnings about letters. None of them blocks issuing or sending."""
 
 from collections.abc import Iterator, Sequence
 
@@ -21,7 +21,7 @@ from nerima_core.organization.municipality import organ_name
 
 
 def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
-    """About a draft, a sentence each."""
+    """Yield all warning messages about a draft letter."""
     yield from refusal_reasons.doubts(letter, words)
     yield from fact_snapshots.rewordings(words)
     yield from value_cautions(letter, words)
@@ -39,7 +39,7 @@ def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
 
 
 def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
-    """The holders that have not told of a longer term that another holder has told of."""
+    """Yield a warning for each organ that has not sent its deadline extension notice although another organ has."""
     for kind in (LetterKind.EXTENSION, LetterKind.MASS):
         current = [one for one in letters if one.kind == kind and not is_of_earlier_term(case, one)]
         sent = {organ_name(one.organ) for one in current if one.sent_on}
@@ -49,7 +49,11 @@ def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
 
 
 def _shortened_period(letter: Letter) -> Iterator[str]:
-    """No source says how many days a 相当の期間 has, so a short one is not refused."""
+    """Yield a warning with the days left to reply, if a letter that sets a reply deadline is unsent after its planned
+    date.
+
+    No source defines how long a reasonable period (相当の期間) is, so a short one does not block sending.
+    """
     row, today = letter.correction or letter.third_party, timezone.localdate()
     if row and row.is_notice_unsent and row.due_on and row.asked_on < today:
         left = max((row.due_on - today).days, 0)
@@ -57,7 +61,10 @@ def _shortened_period(letter: Letter) -> Iterator[str]:
 
 
 def _principal_address(letter: Letter, words: Words) -> Iterator[str]:
-    """Where the person lives may be the very thing that a representative who lives apart must not learn."""
+    """Yield a warning for each section that reveals the data subject's address to a representative who lives elsewhere.
+
+    That address may be exactly what the representative must not learn.
+    """
     if not (refusal_reasons.is_to_representative(words) and has_address(letter)):
         return
     person = person_of(letter.case)
@@ -69,7 +76,10 @@ def _principal_address(letter: Letter, words: Words) -> Iterator[str]:
 
 
 def _absent_items(letter: Letter, words: Words) -> list[str]:
-    """No refusal, since the writer may have said them in other words."""
+    """Return the captions of the required items that the letter's disclosure section (開示の実施) does not mention.
+
+    This only leads to a warning, because the writer may have used other wording.
+    """
     if not tells_disclosure(letter) or letter.case.regime != Regime.ACT:
         return []
     written = "".join(one["text"] for one in words["sections"] if one["key"] == EXECUTION)

@@ -1,4 +1,4 @@
-"""The names under which a letter stores its days, hours and amounts. A layout prints each as `{name}`."""
+"""The names under which a letter stores its dates, times and amounts. A layout prints each as `{name}`."""
 
 from enum import Enum, auto
 from typing import NamedTuple
@@ -12,7 +12,11 @@ class BlankKind(Enum):
 
 
 class NamedBlank(NamedTuple):
-    """`section` is the key of the section that usually prints it. `setting` is its field of ExecutionPolicy."""
+    """The definition of a date, time or amount that a letter stores by name.
+
+    `section` is the key of the section that usually prints it. `setting` is the ExecutionPolicy field that has its
+    default.
+    """
 
     label: str
     kind: BlankKind

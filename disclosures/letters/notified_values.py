@@ -1,6 +1,6 @@
-"""What a letter has told its reader, for the steps that follow it.
+"""Read the dates and amounts that a letter notified to its addressee, for use in later steps.
 
-A letter of an earlier release stored no values, so only there they are looked for in its sentences.
+A letter of an earlier release stores no values, so its text is parsed instead.
 """
 
 import json
@@ -22,13 +22,13 @@ _EARLIER_POSTAGE = re.compile(r"送付に要する費用(\d+)円")
 
 @dataclass(frozen=True)
 class NotifiedValues:
-    """None, and no offered days, stand for what is unknown."""
+    """The dates, day counts and amounts in yen that a letter notified. None, or empty `offered_days`, means unknown."""
 
     offered_days: tuple[date, ...] = ()
     postage: int | None = None
     execute_on: date | None = None
     rebut_by: date | None = None
-    total: int | None = None  # the sum that it asks for before the copies are posted
+    total: int | None = None  # the amount to be paid before the copies are posted
     is_stored: bool = False
     preparation_days: int | None = None  # for copies by post
     online_days: int | None = None
@@ -61,7 +61,10 @@ def _number_in(words: Mapping[str, Mapping[str, str | None]], name: str) -> int 
 
 
 def announced_days(outcome: Outcome, since: date, until: date) -> Iterator[date]:
-    """Yield the days of execution that third parties were told in this period; they may rely on them."""
+    """Yield the disclosure dates announced to third parties in letters dated from `since` to `until`.
+
+    Third parties may rely on these dates. A letter whose date of disclosure is unknown yields `since`.
+    """
     sent = outcome.letters.issued().filter(kind__in=ANNOUNCING, paper_day__range=(since, until))
     for letter in sent.exclude(third_party__is_removed=True).exclude(appeal__is_removed=True):
         letter.case = outcome.case

@@ -1,4 +1,4 @@
-"""The wait after a third party's objection (法第86条第3項, 第107条第1項), in a letter that discloses."""
+"""Dates in letters that depend on the waiting period after a third party's objection (法第86条第3項, 第107条第1項)."""
 
 import re
 from copy import copy
@@ -18,7 +18,7 @@ _UNMET_WISH = re.compile(r"ご希望(?:（.*?）|の「.*?」)のとおり(?=に
 
 
 def first_day(letter: Letter) -> date | None:
-    """The first day of a disclosure that this letter announces; None where nobody objects."""
+    """Return the earliest date for the disclosure that the letter announces, or None if no third party objects."""
     if letter.outcome is None:
         return None
     letter.outcome.case = letter.case
@@ -33,7 +33,10 @@ def first_day(letter: Letter) -> date | None:
 
 
 def waits_since(letter: Letter) -> date | None:
-    """The day of the decision or ruling after which the third party who gets this letter has two weeks."""
+    """Return the date of the decision or ruling that starts the two-week waiting period of the letter's addressee.
+
+    The addressee is a third party. Return None if there is no such decision or ruling yet.
+    """
     if letter.appeal is None:
         return letter.outcome.decided_on if letter.outcome else None
     wait = wait_of(letter.party) if letter.party else None
@@ -41,7 +44,10 @@ def waits_since(letter: Letter) -> date | None:
 
 
 def execution_day(letter: Letter, decided_on: date | None) -> date | None:
-    """The day that a third party is told: the first open one after the wait, and not before the letter's own."""
+    """Return the disclosure date to announce to a third party, or None if `decided_on` is None.
+
+    This is the first open day after the waiting period, and never before the letter's date.
+    """
     if decided_on is None:
         return None
     if letter.appeal is None and letter.outcome:
@@ -53,10 +59,13 @@ def execution_day(letter: Letter, decided_on: date | None) -> date | None:
 
 
 def sentence(day: date) -> str:
-    """What the requester is told."""
+    """Return the sentence that notifies the requester that disclosure takes place on or after `day`."""
     return f"・開示の実施は、{format_date(day)}以後となります。"
 
 
 def without_unmet_wish(text: str) -> str:
-    """A wished day that the letter quotes without granting it is no day that it offers."""
+    """Remove from `text` the quotation of a requester's preference that is not granted.
+
+    A date in that quotation must not count as an offered date.
+    """
     return _UNMET_WISH.sub("", text)

@@ -1,4 +1,4 @@
-"""The drafts whose subject is gone: cancelled, withdrawn or superseded."""
+"""Find draft letters whose subject was cancelled, withdrawn or superseded."""
 
 from collections.abc import Iterator
 
@@ -14,7 +14,10 @@ from nerima_core.dispatches.papers import PaperStatus
 
 
 def orphans_among(letters: QuerySet[Letter]) -> Iterator[Letter]:
-    """One query where there is no draft."""
+    """Yield the drafts among `letters` whose subject is gone or whose request has lapsed.
+
+    One query if there is no draft.
+    """
     drafts: dict[DisclosureRequest, list[Letter]] = {}
     for letter in letters.filter(status=PaperStatus.DRAFT, case__key__erased_at=None).select_related("case__key"):
         drafts.setdefault(letter.case, []).append(letter)

@@ -1,4 +1,4 @@
-"""Letters as outgoing papers: what `dispatches` asks about their approval and sending."""
+"""The PaperKind for letters, through which the `dispatches` app handles their approval, issue and sending."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
@@ -45,7 +45,10 @@ from nerima_core.organization.municipality import organ_name
 
 @request_cached
 def stored_letter(key: int) -> Letter:
-    """A page that has read the letter already says so with `request_cache.remember`."""
+    """Return the letter with this primary key, cached for the HTTP request.
+
+    A view that has already loaded the letter can fill the cache with `request_cache.remember`.
+    """
     return Letter.objects.select_related("case__key", "organ", *ABOUT).get(pk=key)
 
 
@@ -167,7 +170,8 @@ class Letters(PaperKind):
             return {}
         sent = Dispatch.objects.filter(kind=self.code, sent_on__isnull=False).values("row")
         won = Appeal.objects.standing().filter(ruling__in=(Ruling.UPHELD, Ruling.PARTLY_UPHELD))
-        won = won.filter(Q(organ=None) | Q(organ=OuterRef("organ")))  # each 実施機関 hears the appeal against itself
+        # each organ (実施機関) rules on the appeal against its own decision
+        won = won.filter(Q(organ=None) | Q(organ=OuterRef("organ")))
         overturned = Q(Exists(won.filter(outcome=OuterRef("outcome"))), kind=LetterKind.DECISION, appeal=None)
         further = Outcome.objects.standing().filter(earlier=OuterRef("outcome")).exclude(revision=Revision.SUPPLEMENT)
         replaced = Q(Exists(further.exclude(notified_on=None)), kind=LetterKind.DECISION)

@@ -1,6 +1,7 @@
-"""Which letter fills which placeholder (disclosures.letters.facts), and so which part of a layout may use it.
+"""Define which placeholders (disclosures.letters.facts) each letter fills, and validate their use in a layout.
 
-A line with an empty placeholder is left out. That suits a line of its own, but no title, heading or addressee.
+A line with an empty placeholder is omitted. That is fine for an optional line, but not for a title, heading or
+addressee.
 """
 
 from collections.abc import Collection, Iterable
@@ -36,7 +37,7 @@ _RECITALS = "appeal_course submissions later_decisions consultation_name report_
 _TRANSFER = ("decided_on", "part rest reason documents transferred_to conferred_on")
 _OFFER = " ".join(OFFER)
 _GUIDANCE = " ".join(guidance.PLACES)
-# By layout, what it fills besides those of the request: always, and where the case has it.
+# For each layout, its placeholders beyond the request's: (those always filled, those filled only in some cases).
 _SCOPES = {
     "decision-full": (_OFFER, f"{_SHOWING} {_GUIDANCE} remarks {_ABSENT}"),
     "decision-partial": (_OFFER, f"{_SHOWING} {_GUIDANCE} withheld remarks {_ABSENT}"),
@@ -69,7 +70,7 @@ _TITLE, _TO, _LEAD = ("title",), ("wording", "to"), ("wording", "lead")
 
 
 def placeholders(layout: Layout) -> dict[str, str]:
-    """The names that a draft can fill in this layout, with their meanings."""
+    """Return a dict from each placeholder name that this layout may use to its description."""
     always, maybe = _scope(layout)
     names = {
         name: place.label if name in always else f"{place.label}　※値がないときは、その行を省略"
@@ -80,7 +81,10 @@ def placeholders(layout: Layout) -> dict[str, str]:
 
 
 def fault_of(layout: Layout, path: Path, text: str, essentials: Collection[str]) -> str:
-    """Why the placeholders of `text` do not suit this part, with those that do; else empty."""
+    """Return an error message if `text` uses placeholders that do not suit the layout's part at `path`; otherwise "".
+
+    `essentials` are legally required phrases, whose lines an empty placeholder must not remove.
+    """
     if fault := unnamed_fault(path, text):
         return fault
     used = [name for name in PLACE.findall(text) if name in PLACES or name in SHARED_TEXTS]
@@ -89,7 +93,8 @@ def fault_of(layout: Layout, path: Path, text: str, essentials: Collection[str])
     if not _is_filled(path):
         return f"「{{{used[0]}}}」は、この欄では使えません。かっこを削除して文字をそのまま入力してください。"
     always, known = _scope(layout)[0], placeholders(layout)
-    # Where a default has a placeholder in one of these parts, the editor asks for what it lacks.
+    # Placeholders that the default layout uses in this part count as safe: the letter editor prompts for a missing
+    # value.
     sure = [name for name in known if name in always or name in default_places(layout["code"], path)]
     is_single = path in (_TITLE, _TO) or path[-1] == "heading"
     for name in used:
@@ -123,12 +128,15 @@ def _is_filled(path: Path) -> bool:
 
 
 def _conditions(text: str, sure: Collection[str]) -> set[str]:
-    """The placeholders whose emptiness takes `text` out of a letter."""
+    """Return the placeholders in `text` that may be empty, and would then remove its line from a letter."""
     return {name for name in PLACE.findall(text) if name in PLACES and name not in sure}
 
 
 def _endangered(layout: Layout, path: Path, text: str, essentials: Collection[str]) -> str:
-    """What the law asks for must be printed whenever a default prints it."""
+    """Return an error message if an empty placeholder could drop a legally required phrase; otherwise "".
+
+    Each phrase in `essentials` must be printed whenever the default layout would print it.
+    """
     always = _scope(layout)[0]
 
     def conditions(words: str, whole: str) -> list[set[str]]:

@@ -1,10 +1,13 @@
-"""The placeholders of the letters' layouts: what each stands for, and a sample for the preview of a layout."""
+"""The placeholders of letter layouts, each with a description and a sample value for the layout preview."""
 
 from typing import NamedTuple
 
 
 class Placeholder(NamedTuple):
-    """An empty sample leaves the lines with this placeholder out of the preview, as in most letters."""
+    """A layout placeholder's description and its sample value for the preview.
+
+    An empty sample omits the placeholder's lines from the preview, as happens in most real letters.
+    """
 
     label: str
     sample: str = ""

@@ -1,8 +1,9 @@
-"""What a new draft takes over from the one that it replaces (下書きの再作成).
+"""Carry a user's edits over to the new draft when a letter is redrafted (下書きの再作成).
 
-A draft notes a digest of each part as it was drafted. So a part that the person rewrote can be told from one that the
-facts or the layout have changed since: the first is kept, with the new facts in place of the old ones; the second is
-new but for its blanks and, in 開示の実施, the items that are drafted as before.
+A draft stores a digest of each part as it was generated. This distinguishes a part that the user edited from one that
+changed because the facts or the layout changed. An edited part is kept, with new facts substituted for the old. A
+changed part is regenerated, keeping only its filled-in blanks and, in the disclosure section (開示の実施), the items
+whose generated text is unchanged.
 """
 
 from datetime import date
@@ -18,27 +19,27 @@ from nerima_core.printing.prose.paste_cleanup import clean
 from nerima_core.printing.prose.placeholders import TO_FILL, alphanumerics
 
 FACTS = "facts"  # disclosures.letters.fact_snapshots
-CORRECTED = "corrected"  # by section, the letters of the text that its writer confirmed as a 誤記の訂正
-SET_ASIDE = "set_aside"  # the texts of sections that the letter has lost, should its decision be changed back
+CORRECTED = "corrected"  # section key to the normalized text confirmed as a clerical correction (誤記の訂正)
+SET_ASIDE = "set_aside"  # texts of dropped sections, kept in case the decision is changed back
 _DRAFTED, _ITEMS = "drafted", "execution_items"
 _EXECUTION, _PURPOSE = "text_execution", "text_purpose"
 _HEAD = ("title", "seal", "to_postcode", "to_address", "to_name", "issuer", "lead")
 
 
 def with_digests(words: Words) -> Words:
-    """The words of a new draft, ready to be stored."""
+    """Return a new draft's `words` plus a digest of each generated part, so that later edits can be detected."""
     texts = {name: part[key] for name, (part, key) in _parts(words).items()}
     items = {_ITEMS: [_digest(line) for line in texts[_EXECUTION].split("\n")]} if _EXECUTION in texts else {}
     return words | {_DRAFTED: {name: _digest(text) for name, text in texts.items()} | items}
 
 
 def has_own_title(words: Words) -> bool:
-    """Whether the title is the writer's to type, because the layout gave none."""
+    """Return whether the letter's title is written by the user: the layout gave none, or it was edited."""
     return not alphanumerics(words["title"]) or _was_edited(words, "title", words["title"])
 
 
 def carry_over(old: Words, new: Words, paper_day: date) -> None:
-    """Put into `new` what was typed into `old`."""
+    """Copy the user's edits and entered values from the `old` draft's content into the `new` one, in place."""
     before, drafted = {name: part[key] for name, (part, key) in _parts(old).items()}, old.get(_DRAFTED, {})
     before |= old.get(SET_ASIDE, {})
     if lost := {name: before[name] for name in (_EXECUTION, _PURPOSE) if name in before and name not in _parts(new)}:
@@ -49,7 +50,7 @@ def carry_over(old: Words, new: Words, paper_day: date) -> None:
         typed = before.get(name)
         if typed is None or (name == "to_postcode" and not is_same_address):
             continue
-        if name not in drafted:  # a draft of an earlier release: only what no fact can have written
+        if name not in drafted:  # earlier release's draft: keep only what no fact can have produced
             is_chosen = name == "seal" and typed in dict(SEALS)
             is_added = name in ("title", "to_postcode") and not part[key]
             part[key] = typed if is_chosen or is_added else _with_blanks(part[key], typed)
@@ -66,7 +67,10 @@ def carry_over(old: Words, new: Words, paper_day: date) -> None:
 
 
 def replace_lines(words: Words, before: Words, after: Words) -> None:
-    """Each line of `words` that reads as it was drafted `before` takes its wording of `after`; what was typed stays."""
+    """Update the lines of `words` that match the generated text `before` to their version in `after`.
+
+    Lines that the user edited are left unchanged.
+    """
     was, now = _parts(before), _parts(after)
     for name, (part, key) in _parts(words).items():
         if name in was and name in now and (old := was[name][0][key]) != (new := now[name][0][key]):
@@ -77,13 +81,19 @@ def replace_lines(words: Words, before: Words, after: Words) -> None:
 
 
 def redrafted_parts(old: Words, new: Words) -> set[str]:
-    """The parts that are drafted otherwise now, as far as `old` has their digests."""
+    """Return the names of the parts whose generated text in `new` differs from the digest stored in `old`.
+
+    Parts without a stored digest are ignored.
+    """
     drafted = old.get(_DRAFTED, {})
     return {name for name, (part, key) in _parts(new).items() if drafted.get(name) not in (None, _digest(part[key]))}
 
 
 def _with_new_facts(typed: str, fresh: str, old: Words, new: Words) -> tuple[str, str]:
-    """`typed` with the new facts, and `fresh` with the old ones: its digest shows whether nothing else changed."""
+    """Return the edited text `typed` with the new facts, and the regenerated text `fresh` with the old facts.
+
+    The digest of the second shows whether only facts have changed.
+    """
     for one in changes(old.get(FACTS), [Fact(name, *pair) for name, pair in new.get(FACTS, {}).items()]):
         if one.before and one.after and typed.count(one.before) == fresh.count(one.after) > 0:
             typed, fresh = typed.replace(one.before, one.after), fresh.replace(one.after, one.before)
@@ -91,7 +101,7 @@ def _with_new_facts(typed: str, fresh: str, old: Words, new: Words) -> tuple[str
 
 
 def _parts(words: Words) -> dict[str, tuple[dict[str, Any], str]]:
-    """Where each text is stored, by the name of its field."""
+    """Return a dict from each text's form field name to the (dict, key) where `words` stores it."""
     head = {name: (words, name) for name in _HEAD}
     return head | {f"text_{section['key']}": (section, "text") for section in words["sections"]}
 
@@ -101,19 +111,22 @@ def _was_edited(words: Words, name: str, text: str) -> bool:
 
 
 def _digest(text: str) -> str:
-    """Saving the editor cleans a text, which is no edit."""
+    """Return a short hash of the cleaned text. The editor cleans text on saving, which must not count as an edit."""
     return sha256(clean(text).encode()).hexdigest()[:16]
 
 
 def _with_items(text: str, typed: str, drafted: list[str]) -> str:
-    """`text`, each line that is among the `drafted` digests as `typed` has it under the same label (・場所)."""
+    """Return `text` with its unchanged items replaced by the user's lines in `typed` that have the same caption.
+
+    An item is a line such as 「・場所　…」. It is unchanged if its digest is in `drafted`.
+    """
     items = {line.partition("　")[0]: line for line in typed.split("\n")}
     lines = text.split("\n")
     return "\n".join(items.get(one.partition("　")[0], one) if _digest(one) in drafted else one for one in lines)
 
 
 def _with_blanks(text: str, typed: str) -> str:
-    """`text`, each of its lines with blanks as `typed` has filled it."""
+    """Return `text` with each line that has blanks replaced by its filled-in version from `typed`, if there is one."""
     if text == TO_FILL:
         return typed or text
     lines, unused = text.split("\n"), clean(typed).split("\n")

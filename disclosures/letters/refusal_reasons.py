@@ -1,4 +1,4 @@
-"""The reason of a refusal (行政手続法第8条): how a phrase takes the case's facts, and what is doubtful in one."""
+"""Build a refusal's reason from a stock phrase, and warn about inadequate reasons (行政手続法第8条)."""
 
 import re
 import unicodedata
@@ -18,14 +18,14 @@ _REFUSING = (
 )  # fmt: skip
 _NUMBER = r"[0-9一二三四五六七八九十百]+"
 _CITATION = re.compile(rf"第?{_NUMBER}[条項号](?:の{_NUMBER})?(?:ただし書|本文|柱書き?|[イロハニホヘト](?![ァ-ー]))?")
-# A head of 第78条第1項, or an article by which the data is no object of a request at all.
+# Matches an item (号) of 第78条第1項, or an article that puts the data outside the scope of a request.
 _HEAD = re.compile(rf"(?:78|七十八)条.*?{_NUMBER}号|(?<!\d)(?:2|60|76|124)条")
 _GROUNDS = {
     OutcomeKind.REFUSED: (_HEAD, "法第78条第1項の該当する号"),
     OutcomeKind.EXISTENCE_REFUSED: (_HEAD, "存否を答えると開示することになる情報の、法第78条第1項の号"),
     OutcomeKind.DECLINED: (re.compile(f"{_NUMBER}条"), "応じない根拠の条文"),
 }
-# The words of the articles and of the decision itself. A reason that has no others says nothing of the case.
+# Vocabulary of the statute and of the decision itself. A reason that uses only these words states no facts of the case.
 _STATUTE = (
     "個人 情報 保護 法律 法令 条例 同法 規定 該当 当該 本件 上記 保有 文書 記録 "
     "内容 部分 全部 一部 対象 理由 判断 決定 "
@@ -42,12 +42,19 @@ _REQUESTER = "開示請求者"
 
 
 def phrase_for(case: DisclosureRequest, phrase: str) -> str:
-    """In 法第78条第1項, 開示請求者 is the person whose data it is. A representative would read it as themselves."""
+    """Return the stock phrase with 開示請求者 (requester) changed to 本人 (data subject) for a representative's
+    request.
+
+    In 法第78条第1項, 開示請求者 means the data subject, but a representative would read it as meaning themselves.
+    """
     return phrase.replace(_REQUESTER, "本人") if case.requester_kind.is_representative else phrase
 
 
 def worded(phrase: str, facts: str, article: str = "") -> list[str]:
-    """The lines of a reason. The typed facts go where the phrase asks for them: its last line, or a blank in it."""
+    """Return the lines of a reason, built from a stock phrase, the case's `facts` and an optional `article` to cite.
+
+    The facts replace the phrase's last line if that is a prompt, else fill its first blank, else are appended.
+    """
     text, _, prompt = phrase.rpartition("\n")
     if not (text and TO_FILL in prompt):
         text, prompt = phrase, ""
@@ -57,13 +64,16 @@ def worded(phrase: str, facts: str, article: str = "") -> list[str]:
 
 
 def says_nothing(reason: str) -> bool:
-    """Whether it only repeats the statute or the decision. A judgement by words, so it never refuses a letter."""
+    """Return whether a filled-in reason only repeats the wording of the statute or the decision.
+
+    This is a vocabulary heuristic, so it only causes warnings and never blocks a letter.
+    """
     rest = _STATUTE_WORD.sub(" ", _CITATION.sub(" ", unicodedata.normalize("NFKC", reason)))
     return bool(alphanumerics(reason)) and not is_unfilled(reason) and not _OTHER_WORD.search(rest)
 
 
 def doubts(letter: Letter, words: Words) -> Iterator[str]:
-    """About the reasons in the notice of a decision, a sentence each."""
+    """Yield warning messages about the reasons given in a decision notice."""
     if letter.kind != LetterKind.DECISION:
         return
     texts = {one["key"]: one["text"] for one in words["sections"]}
@@ -103,7 +113,7 @@ def is_to_representative(words: Words) -> bool:
 
 
 def _names_a_document(letter: Letter, texts: dict[str, str]) -> bool:
-    """A title that the requester has written tells them nothing."""
+    """Return whether the letter's texts contain a document's title that the requester did not name in the request."""
     documents = ResponsibleOrgans(letter.case).documents(letter.outcome) if letter.outcome else []
     titles = [alphanumerics(row.opened("title")) for row in documents]
     asked, written = alphanumerics(texts.get("subject", "")), alphanumerics("".join(texts.values()))

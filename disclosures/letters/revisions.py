@@ -1,4 +1,4 @@
-"""What the notice of a further decision says of the earlier one, and how a letter names a decision."""
+"""Cite a decision in a letter, and refer to the earlier decision in the notice that revises it."""
 
 import re
 from typing import Any
@@ -18,12 +18,18 @@ _TWO_DAYS = re.compile(r"((?:令和|平成)[元\d]+年\d+月\d+日)付けの(?=�
 
 
 def as_notified(text: str) -> str:
-    """Drop a cited decision's own day where its notice bears another, which is the only one that the reader has."""
+    """Remove a cited decision's own date from `text` where its notice has a different date.
+
+    The addressee knows only the notice's date.
+    """
     return _TWO_DAYS.sub("", text)
 
 
 def citation(decision: Decision, organ: Organ) -> str:
-    """「令和6年7月1日付けの「部分開示」の決定（令和6年7月1日付け6総第1号で通知）」."""
+    """Return a phrase that cites a decision by its date, result and notice.
+
+    Example: 「令和6年7月1日付けの「部分開示」の決定（令和6年7月1日付け6総第1号で通知）」.
+    """
     sent = prefetches.issued(decision.outcome.case, LetterKind.DECISION, outcome=decision.outcome, appeal=None)
     own = next((one for one in sent if one.organ in (organ, None)), None)
     notice = notice_of(decision.appeal) if decision.appeal else own
@@ -33,7 +39,11 @@ def citation(decision: Decision, organ: Organ) -> str:
 
 
 def name_earlier(letter: Letter, words: dict[str, Any]) -> None:
-    """Put the earlier decision and the reason into a draft. A 職権取消し keeps only the frame of its layout."""
+    """Add the earlier decision and the reason for revising it to the draft of a revised decision's notice.
+
+    For a revocation (職権取消し), the title and lead are replaced, and only the subject, appeal and contact sections of
+    the layout are kept.
+    """
     outcome = letter.outcome
     if letter.kind != LetterKind.DECISION or letter.follows_ruling or not (outcome and (earlier := outcome.earlier)):
         return

@@ -1,4 +1,4 @@
-"""What the sending of a letter means for its request: which day it sets, and until when the letter can leave."""
+"""Work out which date in a request the sending of a letter sets, and whether it is too late to send the letter."""
 
 from collections.abc import Sequence
 from copy import copy
@@ -28,13 +28,13 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.history.errors import DomainError
 
-# The values that end a period: one set for a reply, which must begin before it ends, and the others.
+# The stored values that end a period. A letter must be sent before a reply deadline, and by the other dates.
 _REPLY_PERIODS = ("correct_by", "answer_by", "order_by", "rebut_by")
 _PERIODS = (*_REPLY_PERIODS, "apply_by", "last_day", "execute_on")
 
 
 def replaced_by(letter: Letter) -> Dispatch | None:
-    """The paper that it corrects, or that came back."""
+    """Return the Dispatch of the corrected or undelivered letter that this letter replaces, or None."""
     if letter.status == PaperStatus.DRAFT:
         return dispatch_for_draft(kinds.get(Letter.PAPER_KIND), letter).replaces if letter.pk else None
     own = Dispatch.objects.of(Letter.PAPER_KIND, letter.pk).exclude(replaces=None).first()
@@ -42,22 +42,22 @@ def replaced_by(letter: Letter) -> Dispatch | None:
 
 
 def shared_writers(letter: Letter) -> Sequence[Organ]:
-    """The 実施機関 of a decision that several of them notify; else none."""
+    """Return the organs (実施機関) that each send a notice of this letter's decision; [] unless there are several."""
     outcome = letter.outcome if letter.kind == LetterKind.DECISION else None
     writers = ResponsibleOrgans(letter.case).of_outcome(outcome) if outcome else []
     return writers if len(writers) > 1 else []
 
 
 def registered_day(letter: Letter) -> date | None:
-    """Since when the request counts what it tells as told."""
+    """Return the date on which the request records this letter's content as notified, or None if not yet."""
     if letter.recipient and letter.case.recipient_notices.filter(untold(), pk=letter.recipient.pk).exists():
-        return None  # also where more was corrected since their notice
+        return None  # also if more data was corrected after the recipient's last notice
     is_of_earlier_decision = letter.third_party and letter.outcome and not is_told(letter.third_party, letter.outcome)
     return None if is_of_earlier_decision else left_on(*told_field(letter))
 
 
 def sets_day(letter: Letter) -> bool:
-    """Whether the request learns from this letter's sending when something was told."""
+    """Return whether sending this letter sets a notification date in the request."""
     is_first_notice = letter.kind == LetterKind.DECISION and not letter.follows_ruling
     return (
         is_first_notice
@@ -74,12 +74,16 @@ def sets_day(letter: Letter) -> bool:
 
 
 def told_days(letter: Letter, *own: date | None) -> list[date | None]:
-    """When it counts as told, for each day of this letter's sending: when each writer's first letter had left."""
+    """Return, for each hypothetical sending date in `own`, the date on which the letter's content counts as notified.
+
+    That is the day by which every issuing organ has sent its first letter on the subject, or None if one has not. A
+    None in `own` means that this letter is unsent.
+    """
     same = {"kind": letter.kind, **{name: getattr(letter, name) for name in ABOUT}}
     others = letter.case.letters.sent().with_dispatch().filter(**same).exclude(pk=letter.pk).select_related("organ")
     if (letter.kind in REPEATED or letter.recipient_id) and replaced_by(
         letter
-    ) is None:  # an earlier letter told an earlier one
+    ) is None:  # earlier letters were about an earlier occurrence
         others = others.filter(paper_day__gte=letter.paper_day)
     sent = [(one.organ, _counted_day(one, one.sent_on)) for one in others if not is_of_earlier_term(letter.case, one)]
     writers, found = [] if letter.follows_ruling else shared_writers(letter), []
@@ -94,7 +98,7 @@ def told_days(letter: Letter, *own: date | None) -> list[date | None]:
 
 
 def told_field(letter: Letter) -> tuple[Model | None, str]:
-    """The row that says on which day this was told, and the name of that day."""
+    """Return the model instance and the name of its date field that record when this letter's content was notified."""
     return {
         LetterKind.DECISION: (letter.outcome, "notified_on"),
         LetterKind.EXTENSION: (letter.case, "extended_on"),
@@ -110,7 +114,10 @@ def told_field(letter: Letter) -> tuple[Model | None, str]:
 
 
 def require_timely(letter: Letter, words: Words, day: date) -> None:
-    """Raise DomainError where its own days have passed by `day`, unless it only repeats or corrects a notice."""
+    """Raise DomainError if sending the letter on `day` would be too late for a deadline or date that it states.
+
+    A letter that only repeats or corrects a notice is exempt. A late extension notice always raises NoticeTooLate.
+    """
     if letter.kind in TERMS:
         case = copy(letter.case)
         setattr(case, TERMS[letter.kind], _counted_day(letter, day))
@@ -125,7 +132,7 @@ def require_timely(letter: Letter, words: Words, day: date) -> None:
     headings = {section["key"]: section["heading"] for section in words["sections"]}
     for name in _PERIODS:
         last = values.day_in(words, name) or _last_written_day(words, NAMED[name].section, letter.paper_day)
-        # A day before the letter's own is a wish that it quotes.
+        # A date before the letter's own is only a quoted preference of the requester.
         if last <= day if name in _REPLY_PERIODS else letter.paper_day <= last < day:
             heading = headings.get(NAMED[name].section, NAMED[name].label)
             where = "請求のページの「期限・送付日を登録」で" if letter.kind in ACTS else ""
@@ -136,7 +143,7 @@ def require_timely(letter: Letter, words: Words, day: date) -> None:
 
 
 def _require_time_to_come(letter: Letter, words: Words, day: date) -> None:
-    """A letter that leaves after its date must still arrive while the requester can come."""
+    """Raise DomainError if a letter sent on `day`, after its own date, would arrive too late for the offered visit."""
     offered = told_in(words, letter.paper_day).offered_days
     if not offered or day <= letter.paper_day:
         return
@@ -154,14 +161,22 @@ def _require_time_to_come(letter: Letter, words: Words, day: date) -> None:
 
 
 def _last_written_day(words: Words, key: str, paper_day: date) -> date:
-    """For an end that is not stored, as in a letter of an earlier release. It can only refuse a sending."""
+    """Return the latest date written in the section `key`, or `date.max` if there is none.
+
+    This is the fallback for a deadline that is not stored, as in a letter of an earlier release. It is only used to
+    reject a sending.
+    """
     text = "".join(section["text"] for section in words["sections"] if section["key"] == key)
     lines = [line for line in text.splitlines() if key != EXECUTION or "実施できる日" in line]
     return max(days_in("\n".join(lines), paper_day), default=date.max)
 
 
 def _counted_day(letter: Letter, day: date | None) -> date | None:
-    """A longer term that is notified again after a return was in time if its first posting was."""
+    """Return the date from which a letter sent on `day` counts: normally `day` itself.
+
+    An extension notice that replaces another counts from the first posting, so resending it after a return does not
+    make it late.
+    """
     replaced = replaced_by(letter) if day and letter.kind in TERMS else None
     while day and replaced:
         day = min(day, replaced.counts_from or day, *(sent_on for sent_on, _ in replaced.returned_days))

@@ -1,4 +1,7 @@
-"""Amounts and days that were typed into the sections that print a letter's values. They only give a warning."""
+"""Track amounts and dates that a user wrote as free text next to a letter's stored values.
+
+They only cause a warning.
+"""
 
 import re
 import unicodedata
@@ -14,7 +17,7 @@ _AMOUNT = re.compile(r"(?<![\d,])(\d[\d,]{0,12})\s*円")
 
 
 def figures_in(words: values.Words, paper_day: date) -> set[str]:
-    """Return each in one spelling, however it was typed."""
+    """Return the yen amounts and dates written in the sections that print stored values, in a normalized form."""
     keys = {NAMED[name].section for name in words.get(values.VALUES, {})}
     keys |= {line.part for line in values.lines_of(words)}
     text = "\n".join(section["text"] for section in words["sections"] if section["key"] in keys)
@@ -24,14 +27,14 @@ def figures_in(words: values.Words, paper_day: date) -> set[str]:
 
 
 def note_added(words: values.Words, before: set[str], paper_day: date) -> None:
-    """Remember the figures that an edit has brought, beside those of earlier edits."""
+    """Add to `words[ADDED]` the amounts and dates that an edit introduced. `before` has those from before the edit."""
     added = figures_in(words, paper_day) - before - _stored(words)
     if added:
         words[ADDED] = sorted(added.union(words.get(ADDED, [])))
 
 
 def unstored_figures(words: values.Words, paper_day: date) -> list[str]:
-    """Return the added ones that the text still has, and that are none of the letter's values."""
+    """Return the amounts and dates that a user added, that are still in the text, and that are not stored values."""
     if ADDED not in words:
         return []
     return sorted(figures_in(words, paper_day).intersection(words[ADDED]) - _stored(words))

@@ -1,4 +1,4 @@
-"""What keeps a draft from being issued, each with the field of the editor in which it is mended."""
+"""Find the errors that block a draft letter from being issued, each with the editor field in which to fix it."""
 
 import re
 from collections.abc import Iterator
@@ -37,11 +37,11 @@ from nerima_core.printing.prose.paste_cleanup import BAR
 from nerima_core.printing.prose.placeholders import REQUEST, TO_FILL, alphanumerics, is_unfilled
 from nerima_core.web.blockers import Blocker
 
-# What goes on after the request itself has ended: an appeal, and the office's own letters.
+# Letters that may still be issued after the request has lapsed: those of an appeal, and the office's own.
 AFTER_LAPSE = {LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD, LetterKind.RULING, LetterKind.OWN}
 AFTER_LAPSE |= {LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.CONCLUSION, LetterKind.CHANGE_TOLD}
 AFTER_LAPSE |= {LetterKind.CONSULTATION_DROPPED}
-# The codes of a gap that is merely not filled in yet, and of one that is filled in the request, not in the letter.
+# Blocker codes: a blank that is not filled in yet, and one that must be filled in the request, not in the letter.
 BLANK, IN_CASE = "blank", "in_case"
 _PERIOD = re.compile(r"[1-9]\d*(?:日|週間|[かヶ箇]月)間?以内")
 _WITH_PERIOD = {LetterKind.CORRECTION: ("correct_by", "correction"), LetterKind.ORDER: ("order_by", "order")}
@@ -51,7 +51,7 @@ _HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": 
 
 
 def unfilled(words: Words) -> list[Blocker]:
-    """The parts that must say something and do not, or in which a blank is left to fill."""
+    """Return a Blocker for each part of a letter that is required but empty, or that still has an unfilled blank."""
     parts = [(name, label, words[name], True) for name, label in _HEAD.items()]
     parts.append(("to_address", "住所", words["to_address"], False))
     for one in words["sections"]:
@@ -72,7 +72,7 @@ def _open_items(words: Words, text: str) -> list[str]:
 
 
 def validation_errors(letter: Letter, words: Words) -> list[Blocker]:
-    """All that the editor must mend."""
+    """Return all Blockers that must be fixed before the draft can be issued."""
     is_unnumbered = not alphanumerics(letter.number) or _has_blank(letter.number)
     found = [Blocker.in_field("number", "文書番号", "未記入です", BLANK)] if is_unnumbered else []
     if is_outside_the_act(letter.case, letter.organ) and ACT_CITATION.search(words["lead"]):
@@ -92,7 +92,10 @@ def validation_errors(letter: Letter, words: Words) -> list[Blocker]:
 
 
 def _blanks_in_case(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """The blank of a 文例, while the decision can still take it: the redaction pages read the same reason."""
+    """Yield a Blocker for each stock phrase (文例) with an unfilled blank, while the decision is still a draft.
+
+    The blank must be filled in the request, because the redaction pages use the same reason.
+    """
     sections = {one["key"]: one for one in words["sections"]}
     for name, key in words.get("fixed", {}).items() if letter.outcome and letter.outcome.is_draft else ():
         lines = words[FACTS][name][1].splitlines() if name in _FROM_PHRASES else []
@@ -102,7 +105,10 @@ def _blanks_in_case(letter: Letter, words: Words) -> Iterator[Blocker]:
 
 
 def _unchecked_titles(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """After a ruling, titles that no letter has told yet are confirmed where the new decision is entered."""
+    """Yield a Blocker if a partial-disclosure notice after a ruling would reveal titles that nobody has checked.
+
+    Titles that no letter has revealed yet are confirmed when the new decision is entered.
+    """
     appeal = letter.appeal
     if appeal is None or appeal.new_kind or code_of(letter) != decision_code(OutcomeKind.PARTIAL):
         return
@@ -113,7 +119,10 @@ def _unchecked_titles(letter: Letter, words: Words) -> Iterator[Blocker]:
 
 
 def _wrong_issuer(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """The issuer names the 実施機関, or the registered title of its head. Earlier drafts know no 実施機関."""
+    """Yield a Blocker unless the issuer line names the organ (実施機関) or its head's registered title.
+
+    Drafts of an earlier release record no organ, and are skipped.
+    """
     name, written = organ_name(letter.organ), alphanumerics(words["issuer"])
     if not letter.layout_code or alphanumerics(name) in written:
         return
@@ -122,7 +131,10 @@ def _wrong_issuer(letter: Letter, words: Words) -> Iterator[Blocker]:
 
 
 def _wrong_advice(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """Against a 裁決 there is no further 審査請求, only an action."""
+    """Yield a Blocker if the required advice on remedies (教示) does not mention the right remedy.
+
+    That is an appeal (審査請求), except against a ruling (裁決), which can only be challenged in court.
+    """
     remedy = "訴え" if letter.kind == LetterKind.RULING else "審査請求"
     for one in words["sections"]:
         if one["key"] == APPEAL and owes_advice(letter) and remedy not in alphanumerics(one["text"]):
@@ -132,7 +144,10 @@ def _wrong_advice(letter: Letter, words: Words) -> Iterator[Blocker]:
 
 
 def _wrong_offer(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """No day is offered before the letter's own, or before a third party who objects has had their time."""
+    """Yield a Blocker for each problem with the dates and hours that the letter offers for disclosure.
+
+    No date may precede the letter's own, or the end of an objecting third party's waiting period.
+    """
     first = objection_period.first_day(letter) if tells_disclosure(letter) else None
     offered = "".join(one["text"] for one in words["sections"] if one["key"] == objection_period.EXECUTION)
     if first and any(day < first for day in _named_days(letter, words, offered)):
@@ -155,7 +170,10 @@ def _why_nobody_can_come(letter: Letter, words: Words, text: str) -> str:
 
 
 def _named_days(letter: Letter, words: Words, text: str) -> list[date]:
-    """Every day in the text counts, but for the layout's own and a wished one that was not granted."""
+    """Return the dates written in `text` plus the letter's offered dates.
+
+    Dates in the layout's own wording are ignored, and so is a preferred date of the requester that was not granted.
+    """
     ignored: set[date | None] = set(days_in(offer_wording(letter), letter.paper_day))
     if letter.outcome and not letter.outcome.is_as_wished:
         ignored.add(letter.case.wished_on)
@@ -164,7 +182,11 @@ def _named_days(letter: Letter, words: Words, text: str) -> list[date]:
 
 
 def _no_period(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """A 補正 is asked for 「相当の期間を定めて」 (法第77条第3項, 第91条第3項, 第99条第3項; 行政不服審査法第23条)."""
+    """Yield a Blocker if a letter that demands a correction (補正) sets no period or future deadline.
+
+    The law requires a reasonable period, 「相当の期間を定めて」 (法第77条第3項, 第91条第3項, 第99条第3項;
+    行政不服審査法第23条).
+    """
     if letter.kind not in _WITH_PERIOD or letter.case.regime != Regime.ACT:
         return
     texts = {one["key"]: one["text"] for one in words["sections"]}
@@ -181,7 +203,7 @@ def _no_period(letter: Letter, words: Words) -> Iterator[Blocker]:
 
 
 def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """A third party is told a day on which the data can really be disclosed."""
+    """Yield a Blocker unless the disclosure date announced to a third party is an open day after the waiting period."""
     if letter.kind not in ANNOUNCING or letter.outcome is None:
         return
     first = objection_period.execution_day(letter, objection_period.waits_since(letter))
@@ -195,7 +217,7 @@ def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Blocker]:
 
 
 def why_barred(case: DisclosureRequest, kind: str) -> str:
-    """A sentence where no letter of this kind can go out, whatever it says and whichever day it bears; else empty."""
+    """Return a message if the request has lapsed so that no letter of this kind can be issued; otherwise ""."""
     if case.lapsed_on is None or kind in AFTER_LAPSE:
         return ""
     if case.death_known_on is not None:
@@ -207,14 +229,14 @@ def why_barred(case: DisclosureRequest, kind: str) -> str:
 
 
 def why_outdated(letter: Letter, words: Words) -> str:
-    """A sentence where editing cannot mend a draft, and it has to be drafted again; else empty."""
+    """Return a message if the draft must be regenerated because its layout or facts are outdated; otherwise ""."""
     if has_old_layout(letter, words):
         return "この下書きは、以前の様式で作成されています。"
     return summary(found) if (found := fact_snapshots.changes_of(letter, words)) else ""
 
 
 def has_old_layout(letter: Letter, words: Words) -> bool:
-    """Whether it was drafted before letters had a letterhead."""
+    """Return whether the letter was drafted by an earlier release, before letters had a letterhead."""
     return letter.paper_day >= ACT_BEGINS and "receipt" not in words
 
 

@@ -1,4 +1,4 @@
-"""What the writer and the approver of a draft are told about its stored values."""
+"""Warnings for a draft's writer and approver about its stored dates, times and amounts."""
 
 from collections.abc import Iterator
 

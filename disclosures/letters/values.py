@@ -1,8 +1,8 @@
-"""The days, hours and amounts of a letter: stored with its words, and printed from there.
+"""Store a letter's dates, times and amounts in its content (`words`), and keep them in sync with its text.
 
-`words[VALUES]` holds each by its name, or None while it is unknown. `words[LINES]` holds the lines that print them,
-split at their blanks, so that a value can be changed without a search of the text. A letter of an earlier release has
-neither (disclosures.letters.notified_values).
+`words[VALUES]` maps each name to its value, or to None while it is unknown. `words[LINES]` contains the lines that
+print the values, split at their blanks, so that a value can be changed without searching the text. A letter of an
+earlier release has neither (see disclosures.letters.notified_values).
 """
 
 import re
@@ -20,10 +20,10 @@ from nerima_core.printing.prose.placeholders import TO_FILL, alphanumerics
 
 VALUES = "values"
 LINES = "value_lines"
-EDITED = "edited_values"  # the names whose line was rewritten by hand after they were entered
-_DRAFTED = "drafted_value_lines"  # LINES as the layout gave them: a blank that was typed over can be filled again
+EDITED = "edited_values"  # names of values whose line was edited by hand after entry
+_DRAFTED = "drafted_value_lines"  # LINES as first generated, so that an overwritten blank can be refilled
 _LEAD = "lead"
-MARK = "\ufdd0"  # a noncharacter, which stands around a name while a draft is composed
+MARK = "\ufdd0"  # a Unicode noncharacter that delimits a value's name during drafting
 _MARKED = re.compile(f"{MARK}({'|'.join(NAMED)}){MARK}")
 _FIGURE = re.compile(r"\d")
 Words = dict[str, Any]
@@ -31,7 +31,11 @@ Words = dict[str, Any]
 
 @dataclass
 class LetterLine:
-    """A line of the lead or of a section. `fixed` holds the words before, between and after the blanks."""
+    """A line of a letter's lead or of a section, split at the blanks that print stored values.
+
+    `fixed` is the text before, between and after the blanks. `names` and `printed` give each blank's value name and
+    current text.
+    """
 
     part: str
     fixed: list[str]
@@ -45,7 +49,7 @@ class LetterLine:
 
     @property
     def clauses(self) -> dict[str, tuple[str, str]]:
-        """Return the words before and after each blank, as far as the next comma."""
+        """A dict from each blank's name to the text before and after the blank, up to the nearest comma."""
         around = zip(self.names, self.fixed, self.fixed[1:], strict=False)
         return {name: (before.rpartition("、")[2], after.partition("、")[0]) for name, before, after in around}
 
@@ -60,7 +64,7 @@ def day_in(words: Mapping[str, Any], name: str) -> date | None:
 
 
 def spelled_in(words: Mapping[str, Any], name: str) -> str:
-    """Return the value as its field shows it, or nothing while it is unknown."""
+    """Return the stored value `name` formatted for display, or "" while it is unknown."""
     value = words.get(VALUES, {}).get(name)
     return blanks.spelled(NAMED[name].kind, value) if value else ""
 
@@ -70,12 +74,15 @@ def lines_of(words: Mapping[str, Any]) -> list[LetterLine]:
 
 
 def names_in(words: Mapping[str, Any], text: str) -> list[str]:
-    """Return the names of the values that one line of the letter prints."""
+    """Return the names of the stored values that the letter's line `text` prints."""
     return next((line.names for line in lines_of(words) if line.text == text), [])
 
 
 def blank_names(words: Mapping[str, Any], text: str) -> list[str] | None:
-    """Return the name of each open blank in `text`, which is empty for free text. None: an earlier release's letter."""
+    """Return the value name of each unfilled blank in `text`, with "" for a free-text blank.
+
+    Return None for a letter of an earlier release, which stores no values.
+    """
     if not is_stored_in(words):
         return None
     lines = {line.text: line for line in lines_of(words)}
@@ -89,12 +96,18 @@ def blank_names(words: Mapping[str, Any], text: str) -> list[str] | None:
 
 
 def marks_for(facts: Mapping[str, str]) -> dict[str, str]:
-    """Return what stands for the values while a layout is filled. An empty fact still takes its line out."""
+    """Return a dict from value name to the marker that stands in for the value while a layout is rendered.
+
+    An empty fact that the writer does not enter gets no marker, so its line is still omitted.
+    """
     return {name: f"{MARK}{name}{MARK}" for name in NAMED if name in OFFER or facts[name]}
 
 
 def store_marked(words: Words, facts: Mapping[str, str], owed: Iterable[str], paper_day: date) -> None:
-    """Store the values that a new draft has marks for, and print them. The `owed` ones count even without a mark."""
+    """Replace the markers in a new draft's text with their values from `facts`, and store the values in `words`.
+
+    The names in `owed` get an entry even if the text has no marker for them.
+    """
     values: dict[str, str | None] = dict.fromkeys(owed)
     lines = []
     for part, text in _texts(words).items():
@@ -114,7 +127,10 @@ def store_marked(words: Words, facts: Mapping[str, str], owed: Iterable[str], pa
 
 
 def enter(words: Words, name: str, value: str) -> None:
-    """Store a value and print it. Raises ValidationError where the text has neither a blank for it nor the value."""
+    """Store a value in `words` and update the text that prints it.
+
+    Raises ValidationError if the text has neither a blank for the value nor the value itself.
+    """
     lines = lines_of(words)
     if not any(name in line.names for line in lines) and not _adopt(words, lines, name, value):
         spelled = blanks.spelled(NAMED[name].kind, value) + blanks.UNITS.get(NAMED[name].kind, "")
@@ -131,10 +147,11 @@ def enter(words: Words, name: str, value: str) -> None:
 
 
 def follow_text(words: Words, paper_day: date) -> set[str]:
-    """Keep the values in step with a text that was changed. Return the known ones whose line was rewritten.
+    """Update the stored values from a letter's edited text, and return the names of known values whose line was
+    reworded.
 
-    What is typed in the very place of a blank counts as entered there. In a line that was reworded, a value stays
-    only while the text still has it. Every other value becomes unknown.
+    Text written exactly in place of a blank becomes that blank's value. In a reworded line, a value is kept only if the
+    text still contains it. Every other value becomes unknown.
     """
     if not is_stored_in(words):
         return set()
@@ -165,7 +182,9 @@ def follow_text(words: Words, paper_day: date) -> set[str]:
 
 
 def carry_over(old: Words, new: Words, paper_day: date) -> None:
-    """Give a new draft, which has taken over the typed texts of `old`, the values that were entered there."""
+    """Copy the entered values from the `old` draft to the `new` one, which must already have the edited
+    texts of `old`.
+    """
     texts = {part: text.splitlines() for part, text in _texts(new).items()}
     fresh = lines_of(new)
     fresh_texts = {line.text for line in fresh}
@@ -191,14 +210,14 @@ def _marked_line(part: str, text: str, facts: Mapping[str, str]) -> LetterLine:
     pieces = _MARKED.split(text)
     line = LetterLine(part, pieces[::2], pieces[1::2], [facts[name] or TO_FILL for name in pieces[1::2]])
     for place, name in enumerate(line.names):
-        if NAMED[name].kind == BlankKind.HOUR:  # a time brings its own 時, since minutes may follow it
+        if NAMED[name].kind == BlankKind.HOUR:  # a time includes its own 時, as minutes may follow
             line.printed[place] += blanks.HOUR
             line.fixed[place + 1] = line.fixed[place + 1].removeprefix(blanks.HOUR)
     return line
 
 
 def _retyped_lines(lines: list[LetterLine], texts: Mapping[str, list[str]], paper_day: date) -> Iterator[LetterLine]:
-    """Yield each of the `texts` that is one of `lines` with something else in its blanks."""
+    """Yield a LetterLine for each line of `texts` that matches one of `lines` apart from what is in its blanks."""
     for part, text_lines in texts.items():
         for text in text_lines:
             readings = [_retyped(line, text, paper_day) for line in lines if line.part == part]
@@ -208,7 +227,10 @@ def _retyped_lines(lines: list[LetterLine], texts: Mapping[str, list[str]], pape
 
 
 def _retyped(line: LetterLine, text: str, paper_day: date) -> LetterLine:
-    """Return `text` with those blanks of `line` that still hold a value or are open. Its ending may differ."""
+    """Parse `text` as an edited version of `line`, whose ending may differ.
+
+    The result keeps the blanks that have a valid value or are unfilled. It has no blanks if `text` does not match.
+    """
     *leading, ending = line.fixed
     start = "".join(f"{re.escape(words)}(.+?)" for words in leading)
     match = re.fullmatch(f"{start}({re.escape(ending[0])}.*)" if ending else f"{start}()", text)
@@ -230,7 +252,10 @@ def _retyped(line: LetterLine, text: str, paper_day: date) -> LetterLine:
 def _rewritten(
     line: LetterLine, now: list[LetterLine], before: Mapping[str, str | None], after: Mapping[str, str | None]
 ) -> list[str]:
-    """A line of nothing but its value is that value's own field, so a change there surprises nobody."""
+    """Return the names of the known values in `line` whose value or surrounding clause an edit has changed.
+
+    A line that contains only its value acts as that value's input field, so it counts only if the value became unknown.
+    """
     known = [name for name in line.names if before[name]]
     if not alphanumerics("".join(line.fixed)):
         return [name for name in known if not after[name]]
@@ -239,7 +264,10 @@ def _rewritten(
 
 
 def _adopt(words: Words, lines: list[LetterLine], name: str, value: str) -> bool:
-    """Make a blank of the place where the text spells `value`, if its section has just one. It is put into `lines`."""
+    """Turn the place where the text spells out `value` into a blank in `lines`, and return whether that succeeded.
+
+    It succeeds only if the value's section has exactly one such place.
+    """
     kind = NAMED[name].kind
     spelled = blanks.spelled(kind, value)
     part = NAMED[name].section if NAMED[name].section in _texts(words) else _LEAD

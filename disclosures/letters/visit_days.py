@@ -1,4 +1,4 @@
-"""The days on which a letter invites the requester to the office, and how they follow the letter's date."""
+"""The dates on which a letter invites the requester to the office, and how they move when the letter is redated."""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -16,7 +16,7 @@ _RULE = (
 
 
 def granted_day(letter: Letter) -> date | None:
-    """Return the requester's wished day, if this letter grants it."""
+    """Return the requester's preferred visit date if this letter grants it, otherwise None."""
     is_first_notice = letter.kind == LetterKind.DECISION and not letter.follows_ruling
     if is_first_notice and letter.outcome and letter.outcome.is_as_wished:
         return letter.case.wished_on
@@ -24,21 +24,27 @@ def granted_day(letter: Letter) -> date | None:
 
 
 def rule_of(letter: Letter, words: Words) -> str:
-    """Return what its approver agrees to with the days. It is empty where they never move."""
+    """Return the note for the approver that the offered dates may be postponed at issue; "" if they cannot move."""
     if told_in(words, letter.paper_day).offered_days and not _are_fixed(letter, words):
         return _RULE
     return ""
 
 
 def time_to_come(first_day: date, paper_day: date) -> timedelta:
-    """Return what a letter leaves for the post: the time to its first day, but no more than the office's usual."""
+    """Return the time to allow for the post: from the letter's date to the first visit date, at most the office's
+    default.
+    """
     days = max((first_day - paper_day).days, 0)
     usual = ExecutionPolicy.objects.values_list("first_day", flat=True).first()
     return timedelta(days=days if usual is None else min(days, usual))
 
 
 def follow_date(letter: Letter, words: Words, since: date, offered: Sequence[date]) -> None:
-    """Move the days that a draft `offered` while it was dated `since`, as `_RULE` says."""
+    """Postpone the `offered` visit dates of a draft that was redated from `since`, if they leave too little notice.
+
+    The period keeps its length, as `_RULE` explains to users. If the dates are fixed, only a first day that has become
+    impossible is moved.
+    """
     earliest = max(letter.paper_day, objection_period.first_day(letter) or date.min)
     if not offered or _are_fixed(letter, words):
         first_day = offered[0] if offered else values.day_in(words, "first_day")
@@ -48,18 +54,21 @@ def follow_date(letter: Letter, words: Words, since: date, offered: Sequence[dat
     first_day = offered[0]
     last_day = offered[-1]
     earliest = max(earliest, letter.paper_day + time_to_come(first_day, since))
-    if first_day >= earliest or last_day < letter.paper_day:  # days that are over are edited and approved again
+    if first_day >= earliest or last_day < letter.paper_day:  # past dates need an edit and a new approval
         return
     office = OfficeDays()
     new_first = office.open_day(earliest)
     new_last = office.open_day(last_day + (new_first - first_day))
-    # The period for the 申出 may have drawn the last day out already.
+    # The last day may already have been extended to the application (申出) deadline.
     _replace(words, "last_day", last_day, max(new_last, values.day_in(words, "last_day") or date.min))
     _replace(words, "first_day", first_day, new_first)
 
 
 def _are_fixed(letter: Letter, words: Words) -> bool:
-    """The requester counts on a wished day, and on the days of a letter that this one only corrects."""
+    """Return whether the visit dates must not move: the letter grants a preferred date, or corrects an earlier letter.
+
+    The requester relies on such dates.
+    """
     return granted_day(letter) is not None or COUNTED_FROM in words
 
 

@@ -1,4 +1,4 @@
-"""Rows of an appeal: the events of its hearing, and what the decision after its ruling withholds."""
+"""Models for the procedural events of an appeal, and for the parts withheld by the decision after its ruling."""
 
 from typing import ClassVar
 
@@ -15,7 +15,7 @@ from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
 class EventKind(models.TextChoices):
-    """行政不服審査法第23条, 第25条, 第30条, 第31条, 第39条, 第51条, 第79条."""
+    """The kinds of event in an appeal (行政不服審査法第23条, 第25条, 第30条, 第31条, 第39条, 第51条, 第79条)."""
 
     ORDER = "order", "補正命令"
     CORRECTED = "corrected", "補正書の受領"
@@ -41,7 +41,7 @@ class EventKind(models.TextChoices):
 
 
 class AppealEvent(AboutRequest, TrackedModel):
-    """審理の経過: something that was ordered, received, held or published in an appeal."""
+    """A procedural event in an appeal (審理の経過), such as an order, a received rebuttal, a hearing or a stay."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="appeal_events", verbose_name="開示等請求")
     appeal = models.ForeignKey(Appeal, models.PROTECT, related_name="events", verbose_name="審査請求")
@@ -66,7 +66,10 @@ class AppealEvent(AboutRequest, TrackedModel):
 
 
 class NewWithholding(AboutRequest, TrackedModel):
-    """裁決後の不開示部分. The first decision keeps its own rows, since its letter and the statistics rest on them."""
+    """A part withheld by the new decision after an appeal's ruling (裁決後の不開示部分).
+
+    The first decision keeps its own rows, because its letter and the statistics depend on them.
+    """
 
     case = models.ForeignKey(
         DisclosureRequest, models.PROTECT, related_name="new_withholdings", verbose_name="開示等請求"

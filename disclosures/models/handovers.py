@@ -1,4 +1,4 @@
-"""文書の交付: what became of each document that a decision discloses."""
+"""The model that records whether each disclosed document was handed over to the requester (文書の交付)."""
 
 from typing import ClassVar, Self
 
@@ -16,19 +16,22 @@ from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
 class HandoverQuerySet(SoftDeleteQuerySet):
-    """Reads of handovers."""
-
     def standing(self) -> Self:
-        """A handover is taken back with its execution."""
+        """Exclude handovers that were revoked, or whose execution was revoked."""
         return super().standing().exclude(execution__is_removed=True)
 
 
 class Handover(AboutRequest, TrackedModel):
-    """文書の交付: shown or handed out in `execution`, or else given up for `reason` when the request was closed."""
+    """The handover of one document to the requester (文書の交付).
+
+    The document was either shown or delivered in `execution`, or left undelivered for `reason` when the request was
+    closed.
+    """
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="handovers", verbose_name="開示等請求")
     document = models.ForeignKey(Document, models.PROTECT, related_name="handovers", verbose_name="対象文書")
-    # The row counts while the same parts are withheld, also under a later decision (disclosures.execution.handovers).
+    # The handover stays valid, even under a later decision, as long as the same parts are withheld
+    # (disclosures.execution.handovers).
     parts_key = models.BigIntegerField("不開示部分の照合値")
     execution = models.ForeignKey(
         Execution, models.PROTECT, null=True, blank=True, related_name="handovers", verbose_name="開示の実施"

@@ -6,7 +6,10 @@ from nerima_core.history.models import TrackedModel
 
 
 class NameSearch(TrackedModel):
-    """氏名による検索: who searched, and how many requests were found. Not even a digest of the name is kept."""
+    """A log entry for a search by requester name (氏名による検索): who searched and how many requests matched.
+
+    The name is not stored, not even as a digest.
+    """
 
     user = models.ForeignKey("organization.User", models.PROTECT, related_name="+", verbose_name="検索した職員")
     found = models.PositiveIntegerField("該当した件数")

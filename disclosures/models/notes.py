@@ -1,4 +1,4 @@
-"""What the officer has learnt about a request outside its papers."""
+"""Models for staff notes about a request, such as calls and visits (対応記録)."""
 
 from typing import ClassVar
 
@@ -12,8 +12,6 @@ from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
 class NoteKind(models.TextChoices):
-    """対応記録の種別."""
-
     CALL = "call", "電話"
     VISIT = "visit", "来庁・訪問"
     OTHER = "other", "その他"
@@ -21,12 +19,12 @@ class NoteKind(models.TextChoices):
     WISH_UNCONFIRMED = "unconfirmed", "本人の意思を確認していない"
 
 
-# About the person for whom a 任意代理人 asks.
+# Notes on whether the data subject's own wish was confirmed, for a request by an appointed representative (任意代理人).
 WISH_NOTES = (NoteKind.WISH_CONFIRMED, NoteKind.WISH_UNCONFIRMED)
 
 
 class CaseNote(AboutRequest, TrackedModel):
-    """対応記録: a call, a visit, or how the person's own wish was confirmed."""
+    """A staff note on a request (対応記録): a call, a visit, or how the data subject's own wish was confirmed."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="notes", verbose_name="開示等請求")
     kind = models.CharField("種別", max_length=12, choices=NoteKind)

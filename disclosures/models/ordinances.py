@@ -1,4 +1,4 @@
-"""What a municipality's own ordinances add to the handling of requests: its closed days, its fees and its hours."""
+"""Models for a municipality's own rules on requests: closed days, fees, and defaults for carrying out disclosure."""
 
 from datetime import date
 
@@ -15,7 +15,10 @@ _LEAP_YEAR = 2024
 
 
 class ClosedDay(Dated):
-    """条例の休日: a day of each year on which the 休日条例 differs from the national calendar (地方自治法第4条の2)."""
+    """An annual date on which the municipality's holiday ordinance (休日条例) differs from the national calendar.
+
+    See 地方自治法第4条の2.
+    """
 
     name = models.CharField("名称", max_length=80)
     month = models.PositiveSmallIntegerField("月")
@@ -32,11 +35,11 @@ class ClosedDay(Dated):
         return f"{self.name}（{self.month}月{self.day}日）"
 
     def falls_on(self, day: date) -> bool:
-        """Whether the row speaks of `day`."""
+        """Return whether this rule's month and day match `day`, and the rule is in force then."""
         return (self.month, self.day) == (day.month, day.day) and in_force(self, day)
 
     def clean(self) -> None:
-        """A day of the calendar; only one at the turn of the year can be opened (ValidationError)."""
+        """Raise ValidationError for an impossible date, or for an open day outside December 29 to January 3."""
         if self.month is None or self.day is None:
             return
         try:
@@ -49,12 +52,15 @@ class ClosedDay(Dated):
 
 @request_cached
 def closed_days() -> list[ClosedDay]:
-    """Those of every time."""
+    """Return all ClosedDay rows, whether or not they are currently in force."""
     return list(ClosedDay.objects.all())
 
 
 class FeeSchedule(Dated):
-    """手数料と費用 of a disclosure (法第89条第2項). Of several rows in force the last one to begin holds."""
+    """The fee for a disclosure request and the prices of copies (手数料と費用, 法第89条第2項).
+
+    If several rows are in force, the one that began last applies.
+    """
 
     request_fee = models.PositiveIntegerField(
         "開示請求の手数料（円）", default=0, help_text="1件当たりの額です。無料のときは0にします。"
@@ -78,7 +84,10 @@ class FeeSchedule(Dated):
 
 
 class ExecutionPolicy(TrackedModel):
-    """開示の実施の設定: what every letter offers (令第24条第1項). One row; what is empty is asked for at the desk."""
+    """The default dates, hours, place and postage that disclosure notices offer (開示の実施の設定, 令第24条第1項).
+
+    There is one row. The case page prompts for any value that is empty.
+    """
 
     MOST_DAYS, USUAL_SHEETS = 365, 10
 

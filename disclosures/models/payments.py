@@ -1,4 +1,4 @@
-"""The requester's 申出 and the money for copies are recorded when they arrive, apart from the execution."""
+"""Models for a requester's application (申出) and for payments for copies, recorded apart from the execution."""
 
 from typing import ClassVar
 
@@ -13,7 +13,7 @@ from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
 class Application(AboutRequest, TrackedModel):
-    """The requester says how and when a decision is to be carried out (法第87条第3項). The latest one holds."""
+    """A requester's application (申出) for how and when to receive a disclosure (法第87条第3項). The latest applies."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="applications", verbose_name="開示等請求")
     outcome = models.ForeignKey(Outcome, models.PROTECT, related_name="applications", verbose_name="処理の結果")
@@ -45,19 +45,19 @@ class PaymentKind(models.TextChoices):
 
 
 class Payment(AboutRequest, TrackedModel):
-    """Money for the copies of a decision was received, waived or refunded (disclosures.execution.payment_balances)."""
+    """Money received, waived or refunded for a decision's copies (see disclosures.execution.payment_balances)."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="payments", verbose_name="開示等請求")
     outcome = models.ForeignKey(Outcome, models.PROTECT, related_name="payments", verbose_name="処理の結果")
-    # It pays for this execution first, and for another if this one is revoked.
+    # The payment is applied to this execution first, and to another if this one is revoked.
     execution = models.ForeignKey(
         Execution, models.PROTECT, null=True, blank=True, related_name="payments", verbose_name="開示の実施"
     )
     kind = models.CharField("区分", max_length=8, choices=PaymentKind)
     amount = models.PositiveIntegerField("金額（円）")
     paid_on = models.DateField("受領、減免または還付をした日")
-    # What its receipt says, whatever becomes of the copies. `postage` is null where it came with its execution,
-    # and in rows of earlier releases.
+    # The figures printed on the receipt, unaffected by later changes to the copies. `postage` is null if the payment
+    # was recorded with its execution, and in rows of earlier releases.
     postage = models.PositiveIntegerField("うち送付の費用（円）", null=True, blank=True)
     sheets = models.PositiveIntegerField("写しの枚数", null=True, blank=True)
     colour_sheets = models.PositiveIntegerField("うちカラーの枚数", null=True, blank=True)

@@ -1,4 +1,4 @@
-"""写しの作成: the originals of a document, their pages, the marks on them, and the copies made from these."""
+"""Models for redaction (写しの作成): a document's originals, their pages, the redaction marks, and the copies."""
 
 from collections.abc import Iterable
 from typing import ClassVar
@@ -17,7 +17,7 @@ from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 
 class Original(AboutRequest, TrackedModel):
-    """原本: one uploaded file of a document, unchanged and encrypted under the request's key."""
+    """An original (原本): one uploaded file of a document, unmodified and encrypted with the request's key."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="originals", verbose_name="開示等請求")
     document = models.ForeignKey(Document, models.PROTECT, related_name="originals", verbose_name="対象文書")
@@ -39,7 +39,7 @@ class Original(AboutRequest, TrackedModel):
 
 
 class Tone(models.TextChoices):
-    """How a page is drawn in the copy. AUTO takes the first of the others that loses nothing of the original."""
+    """The colour mode of a page in the copy. AUTO picks the first of the other modes that loses no content."""
 
     AUTO = "auto", "自動"
     MONO = "mono", "白黒"
@@ -48,7 +48,7 @@ class Tone(models.TextChoices):
 
 
 class Reading(models.TextChoices):
-    """How the characters of a page were read."""
+    """How a page's text was extracted: from the PDF's text, by OCR, not yet, or not at all."""
 
     WAITING = "waiting", "読取前"
     TEXT = "text", "PDFの文字"
@@ -57,7 +57,7 @@ class Reading(models.TextChoices):
 
 
 class OriginalPage(AboutRequest, TrackedModel):
-    """原本のページ. `lock` counts every change of the page or of a mark on it."""
+    """One page of an uploaded original (原本のページ). `lock` increases with every change to the page or its marks."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="+", verbose_name="開示等請求")
     original = models.ForeignKey(Original, models.PROTECT, related_name="pages", verbose_name="原本")
@@ -89,7 +89,7 @@ class OriginalPage(AboutRequest, TrackedModel):
 
 
 class MarkState(models.TextChoices):
-    """墨塗りの状態."""
+    """The state of a redaction mark (墨塗り)."""
 
     SUGGESTED = "suggested", "候補"
     ACCEPTED = "accepted", "墨塗り"
@@ -98,7 +98,10 @@ class MarkState(models.TextChoices):
 
 
 class Mark(AboutRequest, TrackedModel):
-    """墨塗り: boxes on a page. The two keys are digests under the request's key (disclosures.redaction.marks)."""
+    """A redaction mark (墨塗り): one or more boxes on a page, suggested or accepted for blacking out.
+
+    `part_key` and `words_key` are digests made with the request's key (disclosures.redaction.marks).
+    """
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="+", verbose_name="開示等請求")
     page = models.ForeignKey(OriginalPage, models.PROTECT, related_name="marks", verbose_name="ページ")
@@ -121,7 +124,7 @@ class Mark(AboutRequest, TrackedModel):
 
 
 class RedactionEdit(AboutRequest, TrackedModel):
-    """墨塗りの操作: what one step in the editor changed, so that its author can undo it."""
+    """One operation in the redaction editor (墨塗りの操作), stored so that its author can undo it."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="+", verbose_name="開示等請求")
     document = models.ForeignKey(Document, models.PROTECT, related_name="edits", verbose_name="対象文書")
@@ -142,21 +145,22 @@ class RedactionEdit(AboutRequest, TrackedModel):
 
 
 class CopyState(models.TextChoices):
-    """写しの状態."""
+    """The review state of a redacted copy."""
 
     WAITING = "waiting", "確認待ち"
     APPROVED = "approved", "承認済"
     RETURNED = "returned", "差戻し"
 
 
-# The copies that left the office. `Copy.execution` is the last execution, and the only one of an earlier release.
+# Matches copies that were handed over. `Copy.execution` is the last execution, and the only link in an earlier release.
 HANDED = Q(execution__is_removed=False) | Q(handovers__execution__is_removed=False)
 
 
 class Copy(AboutRequest, TrackedModel):
-    """交付用の写し: one version of a document with the black burnt in.
+    """One version of a document's redacted copy for the requester (交付用の写し), with the black boxes burnt in.
 
-    It counts only while `fingerprint` is that of the pages, marks and decision (disclosures.redaction.copy_status).
+    It is valid only while `fingerprint` matches the current pages, marks and decision
+    (disclosures.redaction.copy_status).
     """
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="copies", verbose_name="開示等請求")
@@ -167,7 +171,7 @@ class Copy(AboutRequest, TrackedModel):
     file = models.ForeignKey("files.StoredFile", models.PROTECT, related_name="+", verbose_name="ファイル")
     digest = models.CharField("写しのダイジェスト（SHA-256）", max_length=64)
     sheets = models.PositiveSmallIntegerField("枚数")
-    visible_words = SealedField("他の箇所に残る語句", blank=True)  # only of copies without a `comparison`
+    visible_words = SealedField("他の箇所に残る語句", blank=True)  # set only on copies without a `comparison`
     comparison = SealedField("原本との照合の結果", blank=True, default="")
     confirmations = SealedField("照合結果の確認", blank=True, default="")
     maker = models.ForeignKey("organization.User", models.PROTECT, related_name="+", verbose_name="作成者")
@@ -192,7 +196,7 @@ class Copy(AboutRequest, TrackedModel):
 
     @classmethod
     def made_in(cls, departments: Iterable[int]) -> Q:
-        """Made by the office's staff of one of `departments`."""
+        """Return a filter for copies whose maker has the privacy office role in one of `departments`."""
         return Q(
             maker__assignments__role="office",
             maker__assignments__department__in=departments,
@@ -201,7 +205,10 @@ class Copy(AboutRequest, TrackedModel):
 
 
 class CopyPolicy(Dated):
-    """写しの確認の方針. Of several rows in force the last one to begin holds; without one, a second person checks."""
+    """The setting for whether a second person must check a redacted copy (写しの確認の方針).
+
+    If several rows are in force, the one that began last applies. Without a row, the check is required.
+    """
 
     is_check_waived = models.BooleanField(
         "別の職員の確認を省略する",

@@ -1,7 +1,8 @@
-"""原本との照合: what a finished copy shows of the request's withheld words, and what it lacks of its original.
+"""Compare a redacted copy with its original (原本との照合) to find withheld words left legible and lost content.
 
-The pixels are compared once, as the copy is burnt (`files.redaction_engine.burn_in`), and the copy keeps the result.
-The words are looked up in it at every check, so a mark in another document counts at once and nothing is drawn again.
+Pixels are compared once, when the copy is rendered (`files.redaction_engine.burn_in`), and the result is stored on the
+copy. Withheld words are searched for at every check, so a mark in another document takes effect at once without
+rendering again.
 """
 
 import json
@@ -30,9 +31,9 @@ from nerima_core.files.redaction_engine.word_search import (
     spoken,
 )
 
-_OCR_MARGIN = 0.2  # of a recognised character's box, on each side, may hold its neighbour or a rule
-_IN_LINE, _BESIDE = 50 * MM, 10 * MM  # from a name to its seal: along its line, and in any direction
-_SHORTEST_NEAR = 4  # characters; too many words differ from a shorter one by a letter
+_OCR_MARGIN = 0.2  # share of an OCR character's box, per side, that may contain a neighbour or a ruled line
+_IN_LINE, _BESIDE = 50 * MM, 10 * MM  # distance from a name to its seal: along its line, and in any direction
+_SHORTEST_NEAR = 4  # minimum length for near matches; shorter words match too many others
 LEAKS = {
     "word": "墨塗りした語句が残っています",
     "reading": "墨塗りした語句の読み仮名が残っています",
@@ -41,7 +42,7 @@ LEAKS = {
     "character": "墨塗りから、文字の一部がはみ出しています",
     "signature": "署名や氏名の一部だけを墨塗りしている可能性があります",
 }
-_OF_BOXES = ("character", "signature")  # these follow from the copy's own boxes, whatever words are withheld
+_OF_BOXES = ("character", "signature")  # these depend only on the copy's own boxes, not on the withheld words
 INK = "ink"
 _UNREAD = {INK: "墨塗りや墨塗りした語句の近くに、読み取れない記載があります（印影・署名の可能性）"}
 UNDRAWN = {
@@ -59,38 +60,46 @@ _LOSSES = {
 
 
 class Finding(NamedTuple):
-    """`page` is the key of a page and `number` its number in the copy. With a `reason`, the place is meant to stay."""
+    """A possible leak or loss of content, found by comparing a redacted copy with its original.
+
+    `page` is the page's primary key and `number` its page number in the copy. A `reason` means that the finding is
+    accepted as it is.
+    """
 
     page: int
     number: int
     kind: str
     content: Content
-    place: str = ""  # in words, on the page as the copy shows it
+    place: str = ""  # a description of the position on the page as the copy shows it
     reason: str = ""
 
     @property
     def code(self) -> str:
-        """What a form knows it by."""
+        """A short hash that identifies the finding in forms."""
         return sha256(repr(self[:4]).encode()).hexdigest()[:16]
 
     @property
     def label(self) -> str:
-        """What is wrong."""
+        """The message that describes this kind of finding to the user."""
         return (LEAKS | _UNREAD | UNDRAWN | _LOSSES)[self.kind]
 
     @property
     def can_be_covered(self) -> bool:
-        """Whether it is open, and a box over it settles it."""
+        """Whether the finding is unresolved and can be resolved by drawing a redaction box over it."""
         return self.kind in ("word", "reading", "mention", "near", "signature", INK) and not self.reason
 
     @property
     def fits_added_page(self) -> bool:
-        """Whether it has a text that could not be drawn."""
+        """Whether the finding is text that the copy could not render, and that an added page (別紙) could show."""
         return self.kind in UNDRAWN and bool(self.content.text.strip("〓"))
 
 
 class Confirmation(NamedTuple):
-    """A finding that stays for a reason. `original`: the added page that discloses it, without which it lapses."""
+    """A user's acceptance of a finding in a redacted copy, with the reason.
+
+    `original` is the id of the added page (別紙) that discloses the content, if any. The confirmation lapses without
+    that page.
+    """
 
     page: int
     kind: str
@@ -100,7 +109,10 @@ class Confirmation(NamedTuple):
     original: int | None = None
 
     def settles(self, finding: Finding) -> bool:
-        """Of a word, only the very characters that were confirmed."""
+        """Return whether this confirmation covers `finding`.
+
+        For a leaked word, it covers only the confirmed characters.
+        """
         is_same = (
             finding.kind in LEAKS
             if self.kind in LEAKS
@@ -110,13 +122,16 @@ class Confirmation(NamedTuple):
 
 
 def confirmations_of(copy: Copy) -> list[Confirmation]:
-    """With those of the earlier versions."""
+    """Return the confirmations stored on a copy, including those carried over from earlier versions."""
     rows = json.loads(copy.opened("confirmations") or "[]")
     return [Confirmation(page, kind, [Box(*box) for box in boxes], *rest) for page, kind, boxes, *rest in rows]
 
 
 def compared_pages(copy: Copy) -> dict[int, Compared]:
-    """By their keys, in the copy's order. A copy from before the comparison has the marks that it was checked for."""
+    """Return a dict from page id to the stored result of the pixel comparison, in the copy's page order.
+
+    A copy of an earlier release has no result, and gets the document's current black boxes instead.
+    """
     if not copy.comparison:
         black, pages = black_boxes(copy.document), pages_of(copy.document).filter(is_excluded=False)
         return {page.pk: Compared("auto", black.get(page.pk, ())) for page in pages}
@@ -127,7 +142,11 @@ def compared_pages(copy: Copy) -> dict[int, Compared]:
 
 
 def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) -> list[Finding]:
-    """Page by page, with the confirmed ones. With `words`, only where these and their readings are left."""
+    """Return a copy's findings in page order, including confirmed ones.
+
+    If `words` (pairs of word and kana reading) is given, search only for these, and omit lost content and badly placed
+    boxes.
+    """
     compared = compared_pages(copy)
     pages = OriginalPage.objects.in_bulk(compared)
     numbers = {pk: number for number, pk in enumerate(compared, 1)}
@@ -142,7 +161,7 @@ def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) ->
                 found.append(Finding(page.pk, numbers[page.pk], kind, content))
     originals = {None, *(page.original_id for page in pages.values())}
     confirmed = [one for one in confirmations_of(copy) if one.original in originals]
-    # Who approved a copy from before the comparison was shown these words.
+    # For a copy of an earlier release, without a comparison, the approver was shown these words.
     told = json.loads(copy.opened("visible_words") or "[]") if copy.state == CopyState.APPROVED else []
 
     def reason(finding: Finding) -> str:
@@ -163,7 +182,10 @@ def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) ->
 
 
 def _faults(compared: Mapping[int, Compared]) -> Iterator[Finding]:
-    """A box over a note or a field withholds it, under that box's ground."""
+    """Yield a Finding for each problem that the pixel comparison recorded.
+
+    An unrendered annotation or field under a black box counts as withheld on that box's ground, and so gets a reason.
+    """
     for number, (pk, page) in enumerate(compared.items(), 1):
         for kind, box, text in page.faults:
             is_withheld = kind in UNDRAWN and covers(page.black, [box])
@@ -177,11 +199,15 @@ def left_legible(
     kana: Sequence[str] = (),
     mentions: Mentions | None = None,
 ) -> Iterator[tuple[str, Content]]:
-    """Each legible character once, with the longest word that has it. `kana`: the readings known from elsewhere."""
+    """Yield (kind, content) for each place on a page where withheld content may be legible despite the `black` boxes.
+
+    Each character is reported once, with the longest word that contains it. `kana` has readings of the words that are
+    known from elsewhere.
+    """
     text, told = layout.page, set[int]()
     mentions = mentions or Mentions(words, kana)
     mentioned = mentions.on(layout)
-    letters = {letter for letter in map(folded, words) if len(letter) == 1}  # they count only where they are a name
+    letters = {letter for letter in map(folded, words) if len(letter) == 1}  # one letter counts only as a name
     words = [word for word in words if len(folded(word)) <= LONGEST_WORD]
     hits = [("word", hit) for word in words if folded(word) not in letters for hit in occurrences(layout, word)]
     hits += [("word", hit) for hit in mentioned if folded(hit.text) in letters]
@@ -191,7 +217,7 @@ def left_legible(
     hits += [("near", hit) for hit in _misread(layout, words, mentions.own)]
     hits += [("mention", hit) for hit in mentioned]
     for kind, hit in hits:
-        places = [at for at in hit.places if text.characters[at].text != "・"]  # or dust on a scan
+        places = [at for at in hit.places if text.characters[at].text != "・"]  # may be dust on a scan
         legible = [at for at in places if not covers(black, [text.characters[at].box])]
         if not told.issuperset(legible):
             told.update(legible)
@@ -210,7 +236,10 @@ def left_legible(
 
 
 def _misread(layout: Layout, words: Sequence[str], own: Collection[str]) -> Iterator[Hit]:
-    """Near matches of the withheld names. The requester's may differ from a relative's by one letter."""
+    """Yield near matches of the withheld names on a page, which may be OCR errors.
+
+    The requester's own words (`own`) are skipped, because their name may differ from a relative's by one letter.
+    """
     for word in map(folded, words):
         if len(word) >= _SHORTEST_NEAR and is_name_shaped(word):
             yield from (hit for hit in near_matches(layout, word) if folded(hit.text) not in own)
@@ -223,7 +252,10 @@ def _is_beside(ink: Box, box: Box) -> bool:
 
 
 def touched_characters(text: PageText, boxes: Sequence[Box]) -> list[tuple[Box, Box]]:
-    """Those that only the pixels can judge, unread ink too: the box of each, and its part that no neighbour reaches."""
+    """Return the characters and unread ink that `boxes` touch but do not cover, which need a pixel check.
+
+    Each item is a pair: its box, and the inner part of that box that no neighbour reaches.
+    """
     share = 0 if text.how == "text" else _OCR_MARGIN
 
     def own(box: Box) -> Box:

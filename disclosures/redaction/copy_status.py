@@ -1,4 +1,7 @@
-"""How far the copy of one document is. Only `findings` decrypts marks and pages, and no query is made per page."""
+"""Compute the progress of one document's redacted copy.
+
+Only `findings` decrypts marks and pages, and no query is made per page.
+"""
 
 import json
 from collections import Counter
@@ -23,11 +26,14 @@ from nerima_core.notices import jobs
 from nerima_core.notices.models import Job
 from nerima_core.web.blockers import Blocker
 
-READ, BURN = "read-originals", "burn-copy"  # kinds of jobs
+READ, BURN = "read-originals", "burn-copy"  # job kinds
 
 
 class Leaf(NamedTuple):
-    """A page in its document. `place` counts all pages; `number` is that in the copy, None for one that is left out."""
+    """A summary of one page of a document's originals.
+
+    `place` is its position among all pages. `number` is its page number in the copy, or None if it is excluded.
+    """
 
     pk: int
     place: int
@@ -39,29 +45,32 @@ class Leaf(NamedTuple):
 
     @property
     def label(self) -> str:
-        """Editor, letter and copy count pages alike."""
+        """The page's display label.
+
+        It uses the copy's page number, so that the editor, the letter and the copy agree.
+        """
         return f"{self.number}ページ" if self.number else f"対象外（原本の{self.place}枚目）"
 
     @property
     def is_unread(self) -> bool:
-        """Whether nothing can be suggested or searched on it."""
+        """Whether the page has no extracted text, so that nothing on it can be suggested or searched."""
         return self.reading in (Reading.WAITING, Reading.UNREAD)
 
 
 class Draft:
-    """One document with its pages, marks and decision as they stand."""
+    """The current redaction state of one document: its pages, marks, withheld parts and latest copy."""
 
     def __init__(self, document: Document) -> None:
         self.document, self.case = document, document.case
 
     @cached_property
     def basis(self) -> Basis:
-        """The withheld parts in force."""
+        """The parts of the document that the decision in force withholds, and any reason why no copy can be made."""
         return basis_of(self.document)
 
     @cached_property
     def leaves(self) -> list[Leaf]:
-        """All pages."""
+        """All pages of the document in order, including excluded ones."""
         ruling = self.basis.appeal.pk if self.basis.appeal else None
         found, number = [], 0
         columns = ("pk", "is_excluded", "is_checked", "checked_after", "reading", "lock", "turn")
@@ -74,7 +83,7 @@ class Draft:
 
     @cached_property
     def included(self) -> dict[int, Leaf]:
-        """The pages of the copy, by their keys."""
+        """The pages that go into the copy, as a dict by page id."""
         return {leaf.pk: leaf for leaf in self.leaves if leaf.number}
 
     @cached_property
@@ -84,7 +93,7 @@ class Draft:
         return sorted(found, key=lambda row: row[0].place)
 
     def tally(self, state: MarkState) -> Counter[Leaf]:
-        """How many marks in that state each page has."""
+        """Count the marks in `state` on each page of the copy."""
         found: Counter[Leaf] = Counter()
         for leaf, _, _, count in (row for row in self._tallies if row[1] == state):
             found[leaf] += count
@@ -92,7 +101,7 @@ class Draft:
 
     @cached_property
     def marked(self) -> dict[int, Counter[Leaf]]:
-        """By the key of a part, how many marks of it each page has."""
+        """A dict from each withheld part's key to the number of its accepted marks on each page."""
         found: dict[int, Counter[Leaf]] = {}
         for leaf, state, key, count in self._tallies:
             if state == MarkState.ACCEPTED:
@@ -101,13 +110,15 @@ class Draft:
 
     @cached_property
     def orphans(self) -> dict[int, Counter[Leaf]]:
-        """The same of the marks whose part was changed or dropped."""
+        """The accepted marks per page, by part key, for withheld parts that have since been changed or removed."""
         keys = {part.key for part in self.basis.parts}
         return {key: leaves for key, leaves in self.marked.items() if key not in keys}
 
     @cached_property
     def unfinished(self) -> list[Blocker]:
-        """What the clerk has not looked at or decided."""
+        """Blockers for the clerk's remaining work: unchecked pages, undecided suggestions, and marks of
+        changed parts.
+        """
         left = {
             "未確認の{}ページ": Counter(leaf for leaf in self.included.values() if not leaf.is_checked),
             "未処理の候補{}か所": self.tally(MarkState.SUGGESTED),
@@ -121,7 +132,7 @@ class Draft:
 
     @cached_property
     def obstacles(self) -> list[Blocker]:
-        """All that stands between the pages and a copy; `basis.obstacle` comes on top."""
+        """All Blockers in the pages and marks that prevent making a copy. Callers must also check `basis.obstacle`."""
         if not self.included:
             return [Blocker("写しにするページの添付")]
         bare = [str(part.number) for part in self.basis.parts if part.key not in self.marked]
@@ -130,7 +141,9 @@ class Draft:
 
     @cached_property
     def named_pages(self) -> list[list[int]]:
-        """What a letter says of the marks: [document, part, page, its number]."""
+        """The pages with accepted marks, for citing in a letter, as [document id, part key, page id,
+        page number] rows.
+        """
         rows = (
             [self.document.pk, key, leaf.pk, leaf.number or 0] for key, some in self.marked.items() for leaf in some
         )
@@ -138,7 +151,10 @@ class Draft:
 
     @cached_property
     def told_pages(self) -> list[list[int]]:
-        """The same as the issued notice of the decision in force has it; empty where that names no pages."""
+        """The pages that the issued notice of the decision in force cites for this document; [] if it cites none.
+
+        Each row is [document id, part key, page id, page number].
+        """
         if self.document.outcome_id is None:
             return []
         letters = self.case.letters.filter(kind=LetterKind.DECISION, status=PaperStatus.ISSUED)
@@ -157,14 +173,17 @@ class Draft:
 
     @cached_property
     def fingerprint(self) -> int:
-        """Changes with every edit of a page or a mark, an undo too, and with the decision in force."""
+        """A digest of the redaction state.
+
+        It changes with every edit or undo of a page or mark, and with the decision.
+        """
         parts = [(part.key, part.reason) for part in self.basis.parts]
         pages = [(leaf.pk, leaf.lock) for leaf in self.leaves]
         return keyed(self.case.key, "copy", self.basis.appeal and self.basis.appeal.pk, parts, pages)
 
     @cached_property
     def latest(self) -> Copy | None:
-        """The last version, void or not."""
+        """The document's latest Copy, even if it is outdated, or None."""
         found: Copy | None = self.document.copies.select_related("file", "maker", "checker").last()
         if found is not None:
             found.case, found.document = self.case, self.document
@@ -172,40 +191,42 @@ class Draft:
 
     @property
     def copy(self) -> Copy | None:
-        """The last version, unless anything has changed since it was made."""
+        """The document's latest Copy, or None if there is none or the pages, marks or decision have changed since."""
         is_current = self.latest and self.latest.fingerprint == self.fingerprint and not self.basis.obstacle
         return self.latest if is_current else None
 
     @property
     def pending(self) -> Copy | None:
-        """The same, unless it was returned."""
+        """The document's up-to-date Copy, awaiting its check or approved; None if there is none or it was sent back."""
         return self.copy if self.copy and self.copy.state != CopyState.RETURNED else None
 
     @cached_property
     def findings(self) -> list[Finding]:
-        """The comparison of that copy with its original, for the marks that the whole request has now."""
+        """The findings from comparing the up-to-date copy with its original, using the whole request's
+        current marks.
+        """
         return findings_of(self.pending) if self.pending else []
 
     @property
     def open_findings(self) -> str:
-        """A sentence while any of them has no reason; else empty."""
+        """An error message if the copy has unresolved findings, otherwise ""."""
         left = [one for one in self.findings if not one.reason]
         about = f"原本との照合で、{left[0].number}ページなど{len(left)}か所に指摘があります。" if left else ""
         return about and f"{about}「写しの確認」の画面で、墨塗りを修正するか、理由を入力して確認済にしてください。"
 
     @property
     def is_begun(self) -> bool:
-        """Return whether somebody has done more than attach its original."""
+        """Whether redaction has started: the document has an edit or a copy, not just an attached original."""
         return self.latest is not None or self.document.edits.exists()
 
     @property
     def handed(self) -> list[Copy]:
-        """The versions that left the office."""
+        """The versions of the copy that were handed over to the requester."""
         return list(self.document.copies.filter(HANDED).distinct().select_related("execution"))
 
     @property
     def state(self) -> tuple[str, str]:
-        """The code of its look, and its words."""
+        """The copy's status badge, as (style code, label)."""
         if self.copy is None:
             return ("draft", "作成中") if self.leaves else ("draft", "原本なし")
         looks = {CopyState.WAITING: "submitted", CopyState.APPROVED: "decided", CopyState.RETURNED: "returned"}
@@ -213,27 +234,30 @@ class Draft:
 
     @property
     def return_reason(self) -> str:
-        """Why the last version was returned."""
+        """The reason why the checker sent the latest copy back, or ""."""
         return self.latest.opened("return_reason") if self.latest else ""
 
     @property
     def url(self) -> str:
-        """The page on which the work goes on."""
+        """The URL at which work on the document continues: the copy check, the editor or the upload page."""
         page = "view_copy" if self.pending else "edit_redaction" if self.leaves else "view_document"
         return reverse(page, args=[self.document.pk])
 
     def job(self, kind: str) -> Job | None:
-        """Its last job of that kind, with the progress of this moment."""
+        """Return the document's latest background job of this kind with its current progress, or None."""
         found = Job.objects.filter(kind=kind, arguments__document=self.document.pk).first()
         return found and jobs.brought_up_to_date(found)
 
     def is_own_work(self, actor: Actor) -> bool:
-        """Whether `actor` handed the copy in, or is the only one who worked on it."""
+        """Return whether `actor` submitted the latest copy, or is the only user who edited its redaction."""
         editors = set(self.document.edits.filter(is_undone=False).order_by().values_list("user", flat=True).distinct())
         return (self.latest is not None and self.latest.maker_id == actor.pk) or editors == {actor.pk}
 
     def may_approve(self, actor: Actor) -> bool:
-        """Whether the copy waits for this person, given that the permission table admits them."""
+        """Return whether the copy awaits approval and `actor` may give it under the second-person rule.
+
+        The permission table is not checked here.
+        """
         if self.copy is None or self.copy.state != CopyState.WAITING:
             return False
         if municipality.current().has_one_officer:
@@ -242,7 +266,7 @@ class Draft:
         return bool(policy and policy.is_check_waived) or not self.is_own_work(actor)
 
     def why_not_deliverable(self) -> str:
-        """A sentence where the copy may not leave the office; else empty."""
+        """Return a message that says why the copy cannot be handed over, or "" if it can."""
         if self.basis.obstacle:
             return self.basis.obstacle
         if self.copy is None and self.latest is not None:

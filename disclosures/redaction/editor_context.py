@@ -1,4 +1,4 @@
-"""What the editor and the checker's page show, as plain values. The editor decrypts only the marks near its page."""
+"""Template data for the redaction editor and the copy check page. The editor decrypts only marks near its page."""
 
 from collections.abc import Sequence
 from functools import cached_property
@@ -18,12 +18,16 @@ from nerima_core.files.redaction_engine.geometry import Box, Size, bounding_box,
 from nerima_core.files.redaction_engine.suggestions import DOUBTS
 
 _THUMBS = 12
-_MOST_HITS = 10  # on other pages; the search shows all of a document
-_MOST_DETAILS = 40  # pages, whose whole pictures are loaded
+_MOST_HITS = 10  # listed matches on other pages; the search page shows all of a document's
+_MOST_DETAILS = 40  # limit on pages, as each loads its full image
 
 
 class DisplayedMark(NamedTuple):
-    """A mark. `boxes` lie on the turned page; `part` is None unless it is black under a part in force."""
+    """A decrypted redaction mark, ready for display in the editor.
+
+    `boxes` are positioned on the rotated page. `part` is None unless the mark is blacked out for a currently withheld
+    part.
+    """
 
     pk: int
     state: str
@@ -35,46 +39,46 @@ class DisplayedMark(NamedTuple):
 
     @property
     def position(self) -> dict[str, str]:
-        """Of its first box, as the form takes it."""
+        """The left, top, width and height of the mark's first box in mm, as strings for the form."""
         box = self.boxes[0]
         lengths = {"left": box.left, "top": box.top, "width": box.width, "height": box.height}
         return {name: f"{max(length, 0) / MM:.1f}" for name, length in lengths.items()}
 
     @property
     def place(self) -> str:
-        """The same in words."""
+        """A text that gives the position and size of the mark's first box in mm."""
         return "左から{left}mm・上から{top}mm、{width}×{height}mm".format(**self.position)
 
     @property
     def label(self) -> str:
-        """Its words, where it has any."""
+        """The text under the mark, or else its kind, or else 「枠」 (box)."""
         return self.content.text or self.content.kind or "枠"
 
 
 class Group(NamedTuple):
-    """The suggestions of the same words on the page, and the keys of those on the request's other pages."""
+    """The redaction suggestions for the same text: those on the current page, and the ids of those on other pages."""
 
     marks: list[DisplayedMark]
     elsewhere: list[int]
 
     @property
     def total(self) -> int:
-        """In the whole request."""
+        """The number of suggestions for this text in the whole request."""
         return len(self.marks) + len(self.elsewhere)
 
     @property
     def keys(self) -> str:
-        """Of them all, as a button sends them."""
+        """The ids of all the group's marks, comma-separated for use as a button's value."""
         return ",".join(map(str, [*(one.pk for one in self.marks), *self.elsewhere]))
 
     @property
     def is_doubtful(self) -> bool:
-        """Whether it is likely no personal data."""
+        """Whether the suggested text is probably not personal data."""
         return all(one.content.kind in DOUBTS for one in self.marks)
 
 
 class Thumb(NamedTuple):
-    """A page in outline."""
+    """A page thumbnail, drawn as an outline with its black boxes."""
 
     leaf: Leaf
     size: Size
@@ -82,7 +86,10 @@ class Thumb(NamedTuple):
 
 
 class Screen:
-    """The editor on one page. Unless told, that is the first which is not checked, and its first suggestion."""
+    """The data for showing one page in the redaction editor.
+
+    By default it shows the first unchecked page and selects that page's first suggestion.
+    """
 
     def __init__(self, draft: Draft, place: int | None, mark: int | None = None, part: int | None = None) -> None:
         self.draft, self._mark, self._parts = draft, mark, {one.key: one for one in draft.basis.parts}
@@ -110,18 +117,18 @@ class Screen:
 
     @cached_property
     def marks(self) -> list[DisplayedMark]:
-        """Those of the page, from its top."""
+        """The current page's marks, from top to bottom."""
         own = [one for one in self._near_marks if one.leaf == self.leaf]
         return sorted(own, key=lambda one: (round(one.boxes[0].top / 4), one.boxes[0].left))
 
     @property
     def decided(self) -> list[DisplayedMark]:
-        """Black ones, then rejected ones."""
+        """The current page's accepted marks, followed by its rejected ones."""
         return sorted((one for one in self.marks if one.state != MarkState.SUGGESTED), key=lambda one: one.state)
 
     @cached_property
     def groups(self) -> list[Group]:
-        """What waits for a decision on the page."""
+        """The current page's undecided suggestions, grouped by their text, with the unlikely groups last."""
         by_words: dict[int, list[DisplayedMark]] = {}
         for one in self.marks:
             if one.state == MarkState.SUGGESTED:
@@ -134,28 +141,33 @@ class Screen:
 
     @property
     def doubtful(self) -> list[Group]:
-        """The groups that are folded away."""
+        """The suggestion groups that are probably not personal data, which the editor collapses."""
         return [one for one in self.groups if one.is_doubtful]
 
     @property
     def doubtful_keys(self) -> str:
-        """Of all their places, as a button sends them."""
+        """The ids of all marks in the collapsed, unlikely suggestion groups, comma-separated for a button's value."""
         return ",".join(one.keys for one in self.doubtful)
 
     @cached_property
     def selected(self) -> DisplayedMark | None:
-        """The mark that the keys act on."""
+        """The selected mark, on which keyboard shortcuts act: the requested one, or else the first
+        likely suggestion.
+        """
         first = next((group.marks[0] for group in self.groups if not group.is_doubtful), None)
         return next((one for one in self.marks if one.pk == self._mark), first)
 
     @cached_property
     def group(self) -> Group | None:
-        """That of the selected suggestion."""
+        """The group that contains the selected suggestion, or None."""
         return next((group for group in self.groups if self.selected in group.marks), None)
 
     @cached_property
     def hits(self) -> list[tuple[int, str, Content]]:
-        """The selected suggestion's words with their page or document, this page first."""
+        """The occurrences of the selected suggestion's text as (mark id, page or document label, content).
+
+        Those on the current page come first.
+        """
         if self.group is None:
             return []
         found = [(one.pk, one.leaf.label, one.content) for one in self.group.marks]
@@ -167,12 +179,12 @@ class Screen:
 
     @property
     def further_hits(self) -> list[int]:
-        """The keys of its places that are not listed."""
+        """The mark ids of the selected suggestion's occurrences that exceed the display limit."""
         return self.group.elsewhere[_MOST_HITS:] if self.group else []
 
     @property
     def thumbs(self) -> list[Thumb]:
-        """The dozen pages around this one."""
+        """Thumbnails for the block of twelve pages that contains the current page."""
         black = [one for one in self._near_marks if one.state == MarkState.ACCEPTED]
         return [
             Thumb(
@@ -185,18 +197,18 @@ class Screen:
 
     @cached_property
     def blocks(self) -> list[Leaf]:
-        """The first page of each dozen, where there are several."""
+        """The first page of each block of twelve, for navigation; [] if there is only one block."""
         return self.draft.leaves[::_THUMBS] if len(self.draft.leaves) > _THUMBS else []
 
     @cached_property
     def parts(self) -> list[tuple[WithheldPart, str]]:
-        """Each with its pages."""
+        """Each withheld part, paired with a text that lists the pages on which it is marked."""
         marked = self.draft.marked
         return [(one, page_list(leaf.number or 0 for leaf in marked.get(key, ()))) for key, one in self._parts.items()]
 
     @property
     def orphans(self) -> list[tuple[int, str, int, str]]:
-        """The key, former wording, count and pages of each part that has left marks behind."""
+        """(key, previous wording, mark count, page list) for each changed or removed part that still has marks."""
         wordings = former_wordings(self.draft.document) if self.draft.orphans else {}
         return [
             (key, wordings.get(key, ""), leaves.total(), page_list(leaf.number or 0 for leaf in leaves))
@@ -205,7 +217,7 @@ class Screen:
 
     @cached_property
     def counts(self) -> dict[str, Any]:
-        """Of the whole document."""
+        """The document's progress figures: pages, checked pages, suggested and rejected marks, and unread pages."""
         included = self.draft.included.values()
         unread = [leaf for leaf in included if leaf.is_unread]
         return {
@@ -219,41 +231,41 @@ class Screen:
 
     @property
     def reading_note(self) -> str:
-        """Why this page could not be read."""
+        """The reason why the current page's text could not be extracted."""
         return self.page.opened("reading_note")
 
     @property
     def pixels(self) -> tuple[int, int]:
-        """The picture's proportions, so that nothing moves when it arrives."""
+        """The page's width and height, set on its image so that the layout does not shift when it loads."""
         return ceil(self.size.width), ceil(self.size.height)
 
     @property
     def next_turn(self) -> int:
-        """A quarter turn to the right."""
+        """The page's rotation in degrees after a further quarter turn clockwise."""
         return (self.leaf.turn + 90) % 360
 
 
 class Proof(NamedTuple):
-    """A page of the copy, with what its checker should look at first."""
+    """A page of the copy on the checker's screen, with whether it has findings."""
 
     leaf: Leaf
     has_findings: bool
 
     @property
     def is_doubtful(self) -> bool:
-        """Whether it comes before the others."""
+        """Whether the page needs the checker's attention first, because it has findings or no extracted text."""
         return self.has_findings or self.leaf.is_unread
 
 
 def proofs_of(draft: Draft) -> list[Proof]:
-    """All pages of the current copy, the doubtful ones first."""
+    """Return all pages of the current copy for its checker, those with findings or without extracted text first."""
     flagged = {one.page for one in draft.findings}
     proofs = (Proof(leaf, pk in flagged) for pk, leaf in draft.included.items())
     return sorted(proofs, key=lambda one: not one.is_doubtful)
 
 
 class Detail(NamedTuple):
-    """A place in pictures of its page, each with a name and a URL. `boxes` lie on the turned page."""
+    """A close-up of a place on a page. `pictures` are (caption, URL) pairs, and `boxes` lie on the rotated page."""
 
     size: Size
     boxes: list[Box]
@@ -268,7 +280,10 @@ class Detail(NamedTuple):
 
 
 def details_of(draft: Draft, places: Sequence[tuple[int, Content]], copy: Copy | None = None) -> list[Detail | None]:
-    """For each place, given with the key of its page: the original, and the copy. None beyond the first pages."""
+    """Return a close-up for each (page id, content) in `places`, from the original and, if given, from `copy`.
+
+    Places beyond the first `_MOST_DETAILS` distinct pages get None.
+    """
     pages = OriginalPage.objects.in_bulk(list(dict.fromkeys(page for page, _ in places))[:_MOST_DETAILS])
 
     def detail(page: OriginalPage, content: Content) -> Detail:
@@ -284,7 +299,10 @@ def details_of(draft: Draft, places: Sequence[tuple[int, Content]], copy: Copy |
 
 
 def dismissed_of(draft: Draft) -> list[tuple[Leaf, Content, Detail | None]]:
-    """The suggestions and marks that were rejected, page by page; one without words has a picture."""
+    """Return the document's rejected marks in page order as (page, content, close-up).
+
+    Only a mark without text gets a close-up; the others have None.
+    """
     rows = marks_of(draft.document).filter(state=MarkState.REJECTED)
     found = [(draft.included[mark.page_id], content_of(mark, draft.case.key)) for mark in rows]
     found.sort(key=lambda one: one[0].place)
@@ -293,7 +311,10 @@ def dismissed_of(draft: Draft) -> list[tuple[Leaf, Content, Detail | None]]:
 
 
 class ShownFinding(NamedTuple):
-    """`same`: at the first of several open findings of one word, or of unread ink, all their codes."""
+    """A finding as the copy check page displays it.
+
+    On the first of several unresolved findings of the same word, or of unread ink, `same` lists all their codes.
+    """
 
     finding: Finding
     leaf: Leaf
@@ -302,7 +323,10 @@ class ShownFinding(NamedTuple):
 
 
 def findings_shown(draft: Draft, copy: Copy) -> list[ShownFinding]:
-    """The open ones first. Unread ink is settled together only as far as it has pictures."""
+    """Return the copy's findings for display, the unresolved ones first.
+
+    Findings of unread ink are grouped for resolving together only if they have a close-up.
+    """
     findings = sorted(draft.findings, key=lambda one: bool(one.reason))
     details = details_of(draft, [(one.page, one.content) for one in findings], copy)
     same: dict[str, list[str]] = {}

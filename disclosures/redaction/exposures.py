@@ -1,4 +1,4 @@
-"""Withheld words that a letter or a copy had already given away when they were withheld."""
+"""Track withheld words that a letter or a copy had already revealed before they were withheld."""
 
 import json
 from collections.abc import Iterator
@@ -12,14 +12,14 @@ from nerima_core.files.redaction_engine.characters import folded
 
 
 class Exposure(NamedTuple):
-    """A paper that went out, and a withheld word in it. `word` is "" for a box over ink that was not read."""
+    """A withheld word in a document that was already sent. `word` is "" for a box over unread ink."""
 
     paper: str
     word: str
 
 
 class Exposures(NamedTuple):
-    """What a request stores about them. The settled ones are remembered so that they are not raised again."""
+    """A request's stored exposures of withheld words. Resolved ones are kept so that they are not reported again."""
 
     pending: list[Exposure]
     settled: list[Exposure]
@@ -33,7 +33,7 @@ class Exposures(NamedTuple):
         return json.dumps(self, ensure_ascii=False) if self.pending or self.settled else ""
 
     def describe_pending(self) -> list[str]:
-        """Return a line for each paper, with its words."""
+        """Return one line for each sent document with unresolved exposures, listing the exposed words."""
         by_paper: dict[str, list[str]] = {}
         for paper, word in self.pending:
             by_paper.setdefault(paper, []).append(word or "墨塗りした箇所")
@@ -41,7 +41,7 @@ class Exposures(NamedTuple):
 
 
 def find_in_sent_letters(case: DisclosureRequest) -> Iterator[Exposure]:
-    """Yield the blacked-out words, and the titles that a later decision withholds, in the letters that went out."""
+    """Yield an Exposure for each blacked-out word, and each title withheld by a later decision, in a sent letter."""
     letters = _sent_letters(case)
     if not letters:
         return
@@ -50,7 +50,7 @@ def find_in_sent_letters(case: DisclosureRequest) -> Iterator[Exposure]:
     for letter in letters:
         words = decrypt_letter(letter)
         found = [word for _section, quoted in quoted_words(letter, words) for word in quoted]
-        if not letter.is_to_third_party:  # a third party is heard about the very document
+        if not letter.is_to_third_party:  # a third party is consulted about that very document, so may see its title
             listed = folded("".join(section["text"] for section in words["sections"] if section["key"] == "documents"))
             found += [title for title in titles if folded(title) in listed.replace(folded(case.opened("subject")), "")]
         paper = f"{letter.get_kind_display()}（{format_date(letter.paper_day)}付け）"
@@ -58,12 +58,12 @@ def find_in_sent_letters(case: DisclosureRequest) -> Iterator[Exposure]:
 
 
 def _sent_letters(case: DisclosureRequest) -> list[Letter]:
-    """Return the letters that their readers hold, also those that were cancelled afterwards."""
+    """Return the letters that were sent to addressees other than authorities, including ones cancelled afterwards."""
     letters = case.letters.filter(issued_on__isnull=False).exclude(kind__in=TO_AUTHORITIES)
     return [letter for letter in letters.with_dispatch().select_related("outcome") if _has_left(letter)]
 
 
 def _has_left(letter: Letter) -> bool:
-    # The sending of a letter with a withheld word cannot be recorded. The office enters only the day of the notice.
+    # Sending cannot be recorded for a letter with a withheld word, so the office enters only the notification date.
     is_notice = letter.kind == LetterKind.DECISION and letter.appeal_id is None and letter.stage == "issued"
     return letter.left_on is not None or bool(is_notice and letter.outcome and letter.outcome.notified_on)

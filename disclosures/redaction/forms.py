@@ -1,4 +1,4 @@
-"""The forms of 写しの作成. Those of the editor are sent by buttons and by its script, so most fields are hidden."""
+"""Forms for redaction (写しの作成). The editor's are submitted by buttons and scripts, so most fields are hidden."""
 
 import unicodedata
 from typing import Any
@@ -47,7 +47,7 @@ def _choice(values: Any) -> forms.ChoiceField:
 
 
 class MillimetreField(forms.FloatField):
-    """A length on the paper, also in full-width digits; cleaned to points."""
+    """A field for a length in mm, which accepts full-width digits. The cleaned value is in points."""
 
     def __init__(self, label: str, least: float) -> None:
         widget = forms.TextInput(attrs={"inputmode": "decimal", "class": "in-d"})
@@ -60,7 +60,7 @@ class MillimetreField(forms.FloatField):
 
 
 class OriginalForm(StepForm):
-    """原本の添付."""
+    """Form for uploading a document's original file (原本の添付)."""
 
     file = forms.FileField(
         label="原本のファイル",
@@ -73,7 +73,7 @@ class OriginalForm(StepForm):
     )
 
     def arguments(self) -> dict[str, Any]:
-        """Refused by its size before it is read."""
+        """Return the upload's name and content. Raises TooLarge before reading an oversized file."""
         upload = self.cleaned_data["file"]
         if upload.size > MOST_BYTES:
             raise TooLarge(upload.name, upload.size, MOST_BYTES)
@@ -81,7 +81,7 @@ class OriginalForm(StepForm):
 
 
 class PartForm(StepForm):
-    """不開示部分: as the letter will print it."""
+    """Form for a withheld part (不開示部分): its description, ground and reason as the letter will print them."""
 
     part = textarea_field(
         "開示しない部分", 2, help_text="例：開示請求者以外の個人の氏名。墨塗りする語句は入力しません。"
@@ -102,7 +102,11 @@ class PartForm(StepForm):
         self.fields["ground"].choices = [("", "選択してください"), *self.choices.labels.items()]  # type: ignore[attr-defined]
 
     def arguments(self) -> dict[str, Any]:
-        """A phrase brings its ground, and its words where it asks for facts or none were typed."""
+        """Return the withheld part as the service's `held` argument.
+
+        A chosen stock phrase supplies the ground. It also supplies the reason if it has a blank for facts, or if no
+        reason was entered.
+        """
         given = self.cleaned_data
         phrase = self.choices.phrases.get(given.get("ground", ""))
         ground = phrase.ground if phrase else self.choices.grounds.get(given.get("ground", ""))
@@ -115,7 +119,7 @@ class PartForm(StepForm):
 
 
 class EditPartForm(PartForm):
-    """The same of a part that is there."""
+    """Form for editing an existing withheld part."""
 
     seen = _key()
 
@@ -124,14 +128,14 @@ class EditPartForm(PartForm):
 
 
 class PageForm(StepForm):
-    """A step on one page, as it was shown."""
+    """Base form for an editor action on one page. `lock` is the version of the page that the user saw."""
 
     page = _key()
     lock = _key()
 
 
 class BoxForm(StepForm):
-    """A box by its position on the page as it is shown."""
+    """Base form for a redaction box, positioned in mm on the page as displayed."""
 
     page = _key()
     left = MillimetreField("左から", 0)
@@ -146,8 +150,6 @@ class BoxForm(StepForm):
 
 
 class AddMarkForm(BoxForm):
-    """墨塗りの追加."""
-
     turn = _choice(TURNS)
     part = _key(required=False)
 
@@ -156,21 +158,19 @@ class AddMarkForm(BoxForm):
 
 
 class MoveMarkForm(BoxForm):
-    """墨塗りの位置の変更."""
-
     lock = _key()
     mark = _key()
 
 
 class WholePageForm(StepForm):
-    """ページ全体の墨塗り."""
+    """Form for blacking out a whole page."""
 
     page = _key()
     part = _key(required=False)
 
 
 class CharactersForm(WholePageForm):
-    """文字の選択."""
+    """Form for blacking out a selected range of a page's characters."""
 
     first = _key()
     last = _key()
@@ -178,24 +178,24 @@ class CharactersForm(WholePageForm):
 
 
 class RejectMarksForm(PageForm):
-    """Each value of `marks` is one key, or several with commas."""
+    """Form for rejecting redaction marks. Each value of `marks` is a mark id, or several separated by commas."""
 
     marks = forms.Field(required=False, widget=forms.MultipleHiddenInput)
     former = _key(required=False)
 
     def clean_marks(self) -> list[int]:
-        """The keys."""
+        """Return the submitted mark ids as a flat list of integers."""
         return [_key().clean(pk) for value in self.cleaned_data["marks"] or () for pk in value.split(",")]
 
 
 class AcceptMarksForm(RejectMarksForm):
-    """採用."""
+    """Form for accepting suggested marks as redactions of a withheld part."""
 
     part = _key(required=False)
 
 
 class PageChangeForm(PageForm):
-    """回転、対象外、色、確認."""
+    """Form for changing one setting of a page: rotation, exclusion, colour mode or checked status."""
 
     change = _choice(_PAGE_CHANGES)
 
@@ -206,26 +206,29 @@ class PageChangeForm(PageForm):
 
 
 class UndoForm(StepForm):
-    """元に戻す."""
+    """Form for undoing an operation in the redaction editor."""
 
     edit = _key()
 
 
 class ReadForm(StepForm):
-    """文字の再読取り."""
+    """Form for extracting the text of a document's pages again."""
 
     page = _key(required=False)
 
 
 class WordsForm(StepForm):
-    """The words are posted: a URL would keep them in the browser's history."""
+    """Form for searching a document for words.
+
+    It is posted, because a URL would keep the words in the browser's history.
+    """
 
     words = forms.CharField(label="語句", max_length=60, help_text="空白、改行、全角と半角の違いは区別しません。")
     part = _key(required=False)
 
 
 class MarkWordsForm(WordsForm):
-    """The places that were ticked."""
+    """Form for blacking out the search matches that the user ticked."""
 
     hits = forms.Field(
         widget=forms.MultipleHiddenInput, error_messages={"required": "墨塗りする箇所にチェックを入れてください。"}
@@ -233,10 +236,13 @@ class MarkWordsForm(WordsForm):
 
 
 class PreparedCopyMixin(forms.Form):
-    """For 開示の実施: a copy that is here already, in place of an upload."""
+    """Mixin that lets the disclosure form (開示の実施) use a copy prepared in the application instead of an upload."""
 
     def offer_copies(self, outcome: Outcome, user: Any) -> None:
-        """Add the field `prepared` where there is any. An approved copy is chosen; a flattened one may be another's."""
+        """Add the choice field `prepared` if there are prepared copies to choose from.
+
+        An approved copy is preselected. A flattened PDF is not, because it may belong to another request.
+        """
         drafts = handover.drafts_of(outcome)
         self.drafts = [draft for draft in drafts if needs_redaction(draft.document) or draft.is_begun]
         self.offers = {one.copy.digest: one for one in reversed(list(handover.offers(self.drafts, user)))}
@@ -255,7 +261,10 @@ class PreparedCopyMixin(forms.Form):
             self.fields["prepared"].initial = approved.copy.digest
 
     def prepared_values(self) -> dict[str, Any]:
-        """What the chosen copy gives in place of `file` and of empty `sheets`. Raises ValidationError."""
+        """Return the chosen prepared copy as the value of `file`, and its sheet count if `sheets` is empty.
+
+        Return {} if none is chosen. Raises ValidationError if a file was also uploaded.
+        """
         offer = self.offers.get(self.cleaned_data.get("prepared", ""))
         if offer is None:
             return {}
@@ -266,14 +275,17 @@ class PreparedCopyMixin(forms.Form):
 
 
 class ApproveCopyForm(ConfirmPagesForm):
-    """写しの承認: every page of the file with this digest was looked at."""
+    """Form for approving a copy (写しの承認), confirming that every page of the file with `digest` was viewed."""
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
     reasons = _key()
 
 
 class ConfirmFindingsForm(StepForm):
-    """照合結果の確認. Each value of `codes` is one code, or several with commas."""
+    """Form for accepting a copy's findings with a reason (照合結果の確認).
+
+    Each value of `codes` is a finding's code, or several separated by commas.
+    """
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
     codes = forms.Field(
@@ -286,24 +298,24 @@ class ConfirmFindingsForm(StepForm):
     optional_notes = {"reason": "確認済にするときは必須"}
 
     def clean_codes(self) -> list[str]:
-        """One by one."""
+        """Return the submitted finding codes as a flat list."""
         return ",".join(self.cleaned_data["codes"]).split(",")
 
 
 class MarkFindingsForm(StepForm):
-    """指摘箇所の墨塗り. `cover` is the value of a button: one code, or several with commas."""
+    """Form for blacking out the places of findings. `cover` is a button's value: one or more comma-separated codes."""
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
     cover = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
     part = _key(required=False)
 
     def clean_cover(self) -> list[str]:
-        """One by one."""
+        """Return the submitted finding codes as a list."""
         return str(self.cleaned_data["cover"]).split(",")
 
 
 class ReturnCopyForm(StepForm):
-    """写しの差戻し."""
+    """Form with which the checker sends a copy back for correction (写しの差戻し)."""
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
     reason = textarea_field("差戻しの理由", help_text="修正が必要なページと箇所を入力します。暗号化して保存します。")

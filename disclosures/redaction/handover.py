@@ -1,4 +1,4 @@
-"""The copies that 開示の実施 takes without an upload, and those that it refuses."""
+"""Decide which prepared copies a disclosure (開示の実施) can use without an upload, and which copies it must reject."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -19,7 +19,7 @@ from nerima_core.organization.models import User
 
 
 class OfferedCopy(NamedTuple):
-    """A copy that the form offers."""
+    """A prepared copy that the disclosure form lists as a choice."""
 
     copy: FitCopy
     sheets: int
@@ -27,13 +27,13 @@ class OfferedCopy(NamedTuple):
 
 
 def drafts_of(outcome: Outcome) -> list[Draft]:
-    """Of the decision's documents those with originals."""
+    """Return the redaction state of each of the decision's documents that has an original attached."""
     attached = {one.document_id for one in prefetches.standing(outcome.case, "originals")}
     return [Draft(one) for one in prefetches.of(outcome, "documents") if one.pk in attached]
 
 
 def why_unchecked(outcome: Outcome) -> str:
-    """Return a sentence while the latest copy of one of its documents waits for its check, or was returned."""
+    """Return an error message if the latest copy of a disclosed document awaits its check or was sent back; else ""."""
     case = outcome.case
     latest = {copy.document_id: copy for copy in prefetches.every(case, "copies")}
     unapproved = {key for key, copy in latest.items() if copy.state != CopyState.APPROVED}
@@ -44,7 +44,7 @@ def why_unchecked(outcome: Outcome) -> str:
 
 
 def require_checked(outcome: Outcome) -> None:
-    """Raise DomainError as `why_unchecked` says, and while a submitted copy is still being made."""
+    """Raise DomainError if a copy of one of the decision's documents is unapproved or still being generated."""
     names = document_names(outcome.case)
     burning = [names[draft.document] for draft in drafts_of(outcome) if (job := draft.job(BURN)) and job.is_unfinished]
     if why := why_unchecked(outcome) or _unchecked(burning):
@@ -61,7 +61,10 @@ def _unchecked(names: Sequence[str]) -> str:
 
 
 def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[OfferedCopy]:
-    """The approved copies as one, then the outside PDFs that the user has flattened and confirmed."""
+    """Yield the copies to choose from: all approved copies as one choice, then the PDFs that `user` has flattened.
+
+    A flattened PDF is an external file, and is listed only after the user has confirmed its pages.
+    """
     if copies := _deliverable(drafts):
         yield OfferedCopy(
             FitCopy(_digest(copies), is_approved=True), sum(one.sheets for one in copies), "承認済みの写し"
@@ -76,17 +79,17 @@ def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[OfferedCopy]:
 
 
 def note_flattened(folder: PrivateFolder, content: bytes, user: User) -> None:
-    """Offer a flattened copy to who confirmed its pages, for as long as its folder lasts."""
+    """Make a flattened PDF selectable as a copy for the user who confirmed its pages, until its folder expires."""
     folder.write_json("confirmed", [digest_of(content), folder.read_json("pages")])
     keys = dict.fromkeys([str(folder.key), *cache.get(_flattened(user), [])])
     cache.set(_flattened(user), list(keys)[:20], LIFETIME.total_seconds())
 
 
 def leaving(outcome: Outcome, given: FitCopy | None, documents: Sequence[Document]) -> tuple[list[Copy], str]:
-    """The approved copies that leave with `documents`, and the digest to record.
+    """Validate the copy to hand over, and return the approved copies of `documents` and the digest to record.
 
-    Each is compared with its original once more, and an open finding stops its document on paper too. An uploaded file
-    is refused where it is known to show too much: an earlier version, or an original itself. Raises ValidationError.
+    Each copy is compared with its original again, and an unresolved finding blocks its document even on paper. An
+    upload is rejected if it is known to reveal too much: an earlier version, or an original. Raises ValidationError.
     """
     drafts = drafts_of(outcome)
     is_approved = given is not None and given.is_approved
@@ -117,7 +120,7 @@ def _deliverable(drafts: Sequence[Draft]) -> list[Copy]:
 
 
 def _digest(copies: Sequence[Copy]) -> str:
-    """Of several, the digest of their digests."""
+    """Return a single copy's digest or, for several copies, the digest of their digests."""
     return copies[0].digest if len(copies) == 1 else digest_of("\n".join(copy.digest for copy in copies).encode())
 
 

@@ -1,4 +1,7 @@
-"""The two jobs. Their arguments, titles and messages hold numbers only."""
+"""The background jobs that extract the text of originals and generate a redacted copy.
+
+Their arguments, titles and messages contain only numbers, never a request's content.
+"""
 
 from functools import partial
 
@@ -17,7 +20,7 @@ from nerima_core.notices.progress import Progress
 
 
 def register_redaction() -> None:
-    """Called once, while the application starts."""
+    """Register the redaction jobs and file purposes. Called once at startup."""
     storage.register_purposes()
     jobs.register(READ, _read, name="原本の読取り", repeatable=True, cancellable=True)
     jobs.register(BURN, _burn, name="交付用の写しの作成", repeatable=True, cancellable=True)

@@ -1,4 +1,4 @@
-"""The words of a request's originals that a text for its reader gives away."""
+"""Check whether a text for the requester reveals words that are blacked out in the request's originals."""
 
 from collections.abc import Collection
 from functools import cached_property
@@ -16,19 +16,25 @@ from nerima_core.files.redaction_engine.layout import Layout
 from nerima_core.files.redaction_engine.lexicon import Lexicon
 from nerima_core.files.redaction_engine.suggestions import SuggestionKind
 
-_SHORT_READING = 5  # kana, which may be part of any sentence
-_SIZE = 10  # points, of a character in the line that stands for a title
+_SHORT_READING = 5  # kana; a reading this short may occur in any sentence
+_SIZE = 10  # points; character size in the artificial line built from a title
 
 
 class HiddenWords:
-    """What is blacked out anywhere in one request. What the requester has written tells them nothing."""
+    """Searches texts for the words that are blacked out anywhere in one request.
+
+    Words that the requester wrote in the request are ignored, because they reveal nothing.
+    """
 
     def __init__(self, case: DisclosureRequest) -> None:
         self.case = case
         self.hidden = hidden_words(case) if has_originals(case) else set()
 
     def in_text(self, text: str) -> list[str]:
-        """In a text that holds a document's title, also half a name or another spelling in that title."""
+        """Return the blacked-out words and their readings that occur in `text`, sorted.
+
+        If the text contains a document's title, partial names and variant spellings in that title count too.
+        """
         if not self.hidden:
             return []
         plain = folded(text)
@@ -39,14 +45,14 @@ class HiddenWords:
         return sorted({*self._unknown_to_requester(found), *self._in_titles(text)})
 
     def names_and_titles_in(self, text: str) -> list[str]:
-        """Return only people's names, and the words in a document's title."""
+        """Return the blacked-out words in `text` that are personal names or occur in a quoted document title."""
         if not self.hidden:
             return []
         names = set(names_in(self.case, text)).intersection(self.in_text(text))
         return sorted(names.union(self._in_titles(text)))
 
     def _in_titles(self, text: str) -> list[str]:
-        """Return those in the documents' titles that `text` repeats."""
+        """Return the blacked-out words in the document titles that `text` contains."""
         return sorted({word for title, words in self._by_title.items() if title in folded(text) for word in words})
 
     @cached_property
@@ -77,12 +83,12 @@ def has_originals(case: DisclosureRequest) -> bool:
 
 
 def found_names(case: DisclosureRequest) -> dict[int, list[str]]:
-    """By the key of each document, the names in its originals that are suggested or blacked out."""
+    """Return a dict from document id to the names detected in its originals, unless their marks were rejected."""
     return prefetches.once(case, "found names", lambda: _read_names(case) if has_originals(case) else {})
 
 
 def names_in(case: DisclosureRequest, text: str) -> list[str]:
-    """Return the names from any of the request's originals that `text` holds."""
+    """Return the names detected in any of the request's originals that occur in `text`."""
     names = {name for of_document in found_names(case).values() for name in of_document}
     return sorted(name for name in names if _has_word(folded(text), folded(name)))
 
@@ -99,7 +105,10 @@ def _read_names(case: DisclosureRequest) -> dict[int, list[str]]:
 
 
 def _has_word(text: str, word: str) -> bool:
-    """One character only as a name with its title: 関氏, not 関係."""
+    """Return whether `text` contains `word`.
+
+    A one-character word counts only as a name followed by an honorific: 関氏 matches, 関係 does not.
+    """
     if len(word) > 1 or word not in text:
         return word in text
     return any(name_parts.places(text, word, Lexicon(), needs_title=True))

@@ -1,4 +1,4 @@
-"""Warns of names that the search and the comparison may miss on a scan, because the OCR lacks one of their letters."""
+"""Warn about names that the search and the comparison may miss on a scan, because the OCR cannot read a character."""
 
 from collections.abc import Iterable, Iterator
 
@@ -10,17 +10,23 @@ from nerima_core.files.redaction_engine.ocr_charset import unreadable_letters
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 
-_LONGEST_NAME = 20  # characters; a withheld passage is not quoted
+_LONGEST_NAME = 20  # characters; longer withheld passages are not quoted
 _MOST_NAMES = 10
 
 
 def warning_for_checker(draft: Draft, user: User) -> str:
-    """Warn about all that the request withholds. Who may not read its parties' names is told only the letters."""
+    """Return the warning about characters that the OCR cannot read in any word that the request withholds, or "".
+
+    A user who may not see the parties' names is shown only the characters.
+    """
     return warning_about(draft, _withheld_names(draft.case), quotes=rules.may(user, "view_letter"))
 
 
 def warning_about(draft: Draft, words: Iterable[str], *, quotes: bool = True) -> str:
-    """Return nothing if the document has no scan, or if the OCR knows every letter of the words."""
+    """Return a warning that the OCR cannot read some characters of `words` on the document's scanned pages.
+
+    Return "" if there is no scan or no such character. With `quotes`, the affected words are listed.
+    """
     scans = [leaf.number or 0 for leaf in draft.included.values() if leaf.reading != Reading.TEXT]
     if not scans:
         return ""
@@ -37,7 +43,10 @@ def warning_about(draft: Draft, words: Iterable[str], *, quotes: bool = True) ->
 
 
 def _withheld_names(case: DisclosureRequest) -> Iterator[str]:
-    """A mark on a scan has only the misread name, so the third parties' names count too."""
+    """Yield the request's blacked-out words and the names of its third parties and appeal parties.
+
+    The parties' names are included because a mark on a scan has only the misread name.
+    """
     yield from (word for word, _ in hidden_words(case))
     yield from (party.opened("name") for party in case.third_parties.standing())
     yield from (party.opened("name") for party in case.appeal_parties.standing())

@@ -1,6 +1,6 @@
-"""What the notice of a decision takes from the marks: the pages of each withheld part, never their words.
+"""Cite the pages of each withheld part in a decision notice, and check that letters reveal no blacked-out words.
 
-Pages are named once all of a document's pages are checked. Until then the notice goes without, and waits for nothing.
+Pages are cited once all of a document's pages are checked. Until then the notice omits them and can still be issued.
 """
 
 import json
@@ -25,7 +25,7 @@ _SHORTEST_RANGE = 3
 
 
 def page_list(numbers: Iterable[int]) -> str:
-    """「1、3～5、8」."""
+    """Format page numbers as a list with ranges, e.g. 「1、3～5、8」."""
     runs = [[number for _, number in run] for _, run in groupby(enumerate(sorted(numbers)), lambda at: at[1] - at[0])]
     return "、".join(
         f"{run[0]}～{run[-1]}" if len(run) >= _SHORTEST_RANGE else "、".join(map(str, run)) for run in runs
@@ -33,7 +33,9 @@ def page_list(numbers: Iterable[int]) -> str:
 
 
 def sheets_of(documents: Sequence[Document]) -> dict[Document, int | None]:
-    """枚数: that of the current copy, whatever was typed."""
+    """Return a dict from each document to its sheet count (枚数): that of its current copy, or else the
+    entered count.
+    """
     if not documents:
         return {}
     case = documents[0].case
@@ -42,12 +44,12 @@ def sheets_of(documents: Sequence[Document]) -> dict[Document, int | None]:
 
 
 def pages_told(letter: Letter) -> list[list[int]]:
-    """`Draft.named_pages` of the letter's finished documents, for its words to keep."""
+    """Return the page references to store in a letter: `Draft.named_pages` of each fully checked document."""
     return [row for draft in _drafts(letter) if not draft.unfinished for row in draft.named_pages]
 
 
 def with_pages(letter: Letter) -> Paged:
-    """A function that puts 「1、3ページ」 before the wording of a part."""
+    """Return a function that prefixes a withheld part's description with its page numbers, e.g. 「1、3ページ」."""
     told = pages_told(letter)
 
     def worded(document: Document | None, part: str, ground: Ground | None) -> str:
@@ -59,20 +61,20 @@ def with_pages(letter: Letter) -> Paged:
 
 
 def has_wrong_pages(letter: Letter, words: Mapping[str, Any]) -> bool:
-    """Whether a draft names other pages than the marks have now."""
+    """Return whether the page numbers that a draft letter cites differ from the pages currently marked."""
     told: list[list[int]] = words.get("marks", [])
     documents = {row[0] for row in told}
     return bool(told) and told != [row for one in _drafts(letter) for row in one.named_pages if row[0] in documents]
 
 
 def quotations(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
-    """The field, heading and problem of each section that gives hidden words away."""
+    """Yield (field name, heading, error message) for each section of the letter that reveals blacked-out words."""
     for section, found in quoted_words(letter, words):
         yield f"text_{section['key']}", section["heading"], f"墨塗りした語句（{'、'.join(found)}）が記載されています"
 
 
 def why_unsendable(letter: Letter) -> str:
-    """Return a sentence where an issued letter holds words that have been blacked out since."""
+    """Return an error message if an issued letter contains words that have since been blacked out; otherwise ""."""
     if letter.case.key.erased_at or not has_originals(letter.case):
         return ""
     quoted = quoted_words(letter, json.loads(letter.opened("words")))
@@ -87,7 +89,11 @@ def why_unsendable(letter: Letter) -> str:
 
 
 def quoted_words(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[Mapping[str, str], list[str]]]:
-    """Outside the office's description of the records, a day or a place may be the law's or the reader's own."""
+    """Yield (section, words) for each section of a letter that reveals blacked-out words to its addressee.
+
+    Outside a decision's description of the records, only names and words from titles count, because a date or place
+    there may come from the law or the addressee.
+    """
     if letter.kind in TO_AUTHORITIES or not has_originals(letter.case):
         return
     hidden = hidden_in(letter.case)
@@ -102,7 +108,7 @@ def quoted_words(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[Map
 
 
 def _known_to_reader(letter: Letter, words: Mapping[str, Any]) -> str:
-    """Return their own name, and what they have written in their appeal."""
+    """Return the text that the addressee already knows: their own name, and what they wrote in their appeal."""
     known: str = words["to_name"]
     if letter.appeal and letter.appeal.is_by_third_party == letter.is_to_third_party:
         known += letter.appeal.opened("claim") + letter.appeal.opened("grounds")
@@ -110,7 +116,10 @@ def _known_to_reader(letter: Letter, words: Mapping[str, Any]) -> str:
 
 
 def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
-    """Hidden words where they may be the requester's or the law's own, and why a draft lacks pages."""
+    """Yield warnings about a draft letter: possibly revealed words or names, and missing page references.
+
+    Blacked-out words only get a warning in sections where they may come from the requester or the law.
+    """
     if letter.kind == LetterKind.DECISION and has_originals(letter.case):
         for section in words["sections"]:
             found = hidden_in(letter.case).in_text(section["text"])
@@ -127,7 +136,10 @@ def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
 
 
 def title_cautions(letter: Letter, words: Mapping[str, Any], step: str) -> Iterator[str]:
-    """Point out the names in the documents' titles that nobody has decided on, to be checked before `step`."""
+    """Yield warnings about possible names in the document titles of a decision notice that nobody has reviewed.
+
+    `step` names the action before which to check them, such as 「発出」 (issue).
+    """
     if letter.kind != LetterKind.DECISION:
         return
     advice = f"があります。{step}の前に確認してください。"
@@ -137,13 +149,16 @@ def title_cautions(letter: Letter, words: Mapping[str, Any], step: str) -> Itera
         if suggested := names_in(letter.case, section["text"]):
             yield f"「{section['heading']}」に、墨塗りの候補（{'、'.join(suggested)}）{advice}"
         likely = likely_names_in_title(letter.case, section["text"], suggested)
-        # Whoever gets the whole document reads its title there.
+        # A requester who gets the whole document sees its title there anyway.
         if likely and not (letter.outcome and letter.outcome.kind == OutcomeKind.FULL):
             yield f"「{section['heading']}」に、氏名や学校名と思われる語（{'、'.join(likely)}）{advice}"
 
 
 def sending_cautions(letter: Letter) -> list[str]:
-    """Repeat the cautions about titles for an issued letter, since its sending is the last moment to stop it."""
+    """Return the warnings about names in document titles for an issued letter.
+
+    Sending is the last chance to stop it.
+    """
     if letter.case.key.erased_at:
         return []
     return list(title_cautions(letter, json.loads(letter.opened("words")), "送付"))

@@ -1,11 +1,14 @@
-"""A document needs a redacted copy only where its decision withholds something."""
+"""Decide whether a document needs a copy made in the application: for redaction, or for electronic delivery."""
 
 from disclosures.cases import prefetches
 from disclosures.models import Document, Method
 
 
 def needs_redaction(document: Document) -> bool:
-    """Return whether its decision withholds a part of any document. Before the decision, the typed parts count."""
+    """Return whether the document's decision withholds a part of any of its documents.
+
+    Before there is a decision, the withheld parts entered so far count.
+    """
     case = document.case
     documents = {row.pk for row in prefetches.standing(case, "documents") if row.outcome_id == document.outcome_id}
     parts = prefetches.standing(case, "withholdings")
@@ -15,6 +18,8 @@ def needs_redaction(document: Document) -> bool:
 
 
 def leaves_as_file(document: Document) -> bool:
-    """Return whether the requester has asked for electronic data, for which a copy is made from the original."""
+    """Return whether the requester wants the document as electronic data, which requires a copy made
+    from the original.
+    """
     applications = prefetches.standing(document.case, "applications") if document.outcome_id else []
     return bool((applications[-1].method if applications else document.case.wished_method) == Method.ONLINE)

@@ -1,4 +1,4 @@
-"""Where the same words stand in a document."""
+"""Search a document's pages for occurrences of given words."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -21,7 +21,10 @@ _LETTER = 10  # points
 
 
 class SearchMatch(NamedTuple):
-    """One place of the words, on the page with the key `page`. `is_near`: it was read a little differently."""
+    """One occurrence of the searched words on the page with id `page`.
+
+    `is_hidden` means that it is already blacked out. `is_near` means that the OCR text differs slightly.
+    """
 
     page: int
     content: Content
@@ -30,13 +33,16 @@ class SearchMatch(NamedTuple):
 
     @property
     def code(self) -> str:
-        """What a form knows it by."""
+        """A string that identifies the match in forms, built from its page and position."""
         box = self.content.boxes[0]
         return f"{self.page}:{box.left:.0f}:{box.top:.0f}{':near' if self.is_near else ''}"
 
 
 def hits_in(document: Document, words: str) -> Iterator[SearchMatch]:
-    """On the pages that go into the copy and could be read. A place includes its reading; then follow lone readings."""
+    """Yield the occurrences of `words` on the document's pages that go into the copy and have extracted text.
+
+    A match includes the kana reading printed with it. Readings that occur alone are yielded afterwards.
+    """
     black, pages = black_boxes(document), pages_of(document).filter(is_excluded=False)
     kana = {reading for word, reading in hidden_words(document.case) if folded(word) == folded(words)}
     listed: defaultdict[int, list[Box]] = defaultdict(list)
@@ -57,7 +63,10 @@ def hits_in(document: Document, words: str) -> Iterator[SearchMatch]:
 
 
 def near_hits_in(document: Document, words: str) -> Iterator[SearchMatch]:
-    """The places on scans that may be the words, misread. Each includes the unread ink on it, which may be a letter."""
+    """Yield the places on scanned pages that may be `words` misread by the OCR.
+
+    Each match includes adjacent unread ink, which may be one of its characters.
+    """
     black, pages = black_boxes(document), pages_of(document).filter(is_excluded=False)
     for page, layout in storage.layouts_of(pages.exclude(reading=Reading.TEXT)):
         for hit in near_matches(layout, words):
@@ -68,7 +77,7 @@ def near_hits_in(document: Document, words: str) -> Iterator[SearchMatch]:
 
 
 def black_boxes(document: Document) -> dict[int, Sequence[Box]]:
-    """By the key of the page."""
+    """Return a dict from page id to the boxes that are blacked out on that page of the document."""
     found: dict[int, Sequence[Box]] = {}
     for mark in marks_of(document).filter(state=MarkState.ACCEPTED):
         found[mark.page_id] = [*found.get(mark.page_id, ()), *content_of(mark, document.case.key).boxes]

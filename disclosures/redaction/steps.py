@@ -1,4 +1,7 @@
-"""The step 写しの作成. It leads only between the notice and the execution; a decision never waits for it."""
+"""The case page's step for making redacted copies (写しの作成).
+
+It is required only between the notice and the disclosure itself, and never blocks a decision.
+"""
 
 from collections.abc import Iterator
 
@@ -16,7 +19,7 @@ _TITLE = "写しの作成"
 
 
 def copies(progress: RequestProgress) -> Iterator[Step]:
-    """One step for all documents."""
+    """Yield a single step that covers the redacted copies of all the request's documents, if any are needed."""
     case, documents = progress.case, progress.rows("documents")
     if "edit_redaction" not in progress.may or case.kind != RequestKind.DISCLOSURE or not documents:
         return

@@ -1,6 +1,7 @@
-"""Originals, the text read from them and copies as stored files, all under the request's key.
+"""Store originals, their extracted text and redacted copies as files encrypted with the request's key.
 
-Page pictures are a cache beside them: encrypted as well, without a row, so that no backup or export holds them.
+Page images are a cache beside them. They are also encrypted, and have no database row, so no backup or export includes
+them.
 """
 
 import json
@@ -40,7 +41,10 @@ _DPI = 130
 
 
 def register_purposes() -> None:
-    """Nobody gets one by the number of its file: the document's pages ask the permission and note the look."""
+    """Register the file purposes for redaction, none of which can be downloaded by file id.
+
+    The files are served only by the document's views, which check the permission and log the access.
+    """
     for code, label in _LABELS.items():
         kinds = frozenset({FileType.PDF})
         reach = Reach.GENERATED if code == COPY else Reach.INTERNAL
@@ -50,19 +54,22 @@ def register_purposes() -> None:
 
 
 def keep(purpose: str, document: Document | Referral, content: bytes, actor: Actor) -> StoredFile:
-    """The stored file is named after the document's number, never after the upload."""
+    """Store `content` as a file encrypted with the request's key.
+
+    The file is named after the document's number, never after the upload.
+    """
     stored = issued_pdfs.keep_sealed(purpose, document, content, key=document.case.key, purpose=purpose, actor=actor)
     assert stored is not None  # noqa: S101
     return stored
 
 
 def keep_texts(document: Document, texts: dict[int, PageText], actor: Actor) -> StoredFile:
-    """The texts of a few pages, by the key of each page."""
+    """Store the extracted texts of several pages, given as a dict by page id, in one encrypted file."""
     return keep(TEXT, document, json.dumps({pk: text.to_json() for pk, text in texts.items()}).encode(), actor)
 
 
 def texts_of(pages: Iterable[OriginalPage]) -> Iterator[tuple[OriginalPage, PageText]]:
-    """Those of `pages` that were read, each with its text."""
+    """Yield (page, extracted text) for each of `pages` whose text has been extracted."""
     for stored, group in groupby((page for page in pages if page.text_file_id), lambda page: page.text_file_id):
         texts = json.loads(issued_pdfs.unsealed(StoredFile.objects.get(pk=stored)))
         for page in group:
@@ -70,14 +77,20 @@ def texts_of(pages: Iterable[OriginalPage]) -> Iterator[tuple[OriginalPage, Page
 
 
 def layouts_of(pages: Iterable[OriginalPage]) -> Iterator[tuple[OriginalPage, Layout]]:
-    """The same to look for words in, each between its neighbours."""
+    """Yield (page, Layout) for searching each of `pages` whose text has been extracted.
+
+    A Layout includes the adjoining lines of the previous and next page.
+    """
     read = chain([(OriginalPage(), PageText())], texts_of(pages), [(OriginalPage(), PageText())])
     for ((_, before), (page, text)), (_, (_, after)) in pairwise(pairwise(read)):
         yield page, Layout(text, before.lines()[-EDGE:], after.lines()[:EDGE])
 
 
 def picture(stored: StoredFile, number: int, key: CaseKey, turn: int = 0) -> bytes:
-    """The PNG of one page of an original or a copy; the file itself is opened only where it was not drawn yet."""
+    """Return the PNG of one page of an original or a copy, rotated by `turn` degrees.
+
+    The file itself is decrypted only if the image is not cached yet.
+    """
     if not store().exists(_place(stored, number)):
         draw(stored, issued_pdfs.unsealed(stored), [number], key)
     with store().open(_place(stored, number)) as file:
@@ -86,14 +99,14 @@ def picture(stored: StoredFile, number: int, key: CaseKey, turn: int = 0) -> byt
 
 
 def draw(stored: StoredFile, content: bytes, numbers: Iterable[int], key: CaseKey) -> None:
-    """Draw those of the pages that the cache lacks."""
+    """Render and cache the images of the pages `numbers` that are not cached yet."""
     if lacking := [number for number in numbers if not store().exists(_place(stored, number))]:
         for number, png in zip(lacking, originals.pictures(content, lacking, dpi=_DPI), strict=True):
             store().save(_place(stored, number), ContentFile(encryption.seal(png, key)))
 
 
 def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor) -> Sequence[StoredFile]:
-    """The files and their pictures go with the caller's transaction."""
+    """Discard the files and return them. Their cached page images are deleted when the transaction commits."""
     gone = services.discard(files.filter(discarded_at=None), action=action, actor=actor, at=timezone.now())
     for stored in gone:
         transaction.on_commit(partial(_forget_pictures, stored), robust=True)
@@ -101,14 +114,20 @@ def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor) -> Sequen
 
 
 def erase(case: DisclosureRequest, *, action: str, actor: Actor) -> list[str]:
-    """Discard all of a request whose key is about to be destroyed; a line of the certificate for each kind."""
+    """Discard a request's redaction files before its key is destroyed.
+
+    Return one line for the erasure certificate per kind of file.
+    """
     files = issued_pdfs.files_under(case.key).filter(purpose__in=_LABELS)
     kinds = [stored.purpose for stored in discard(files, action=action, actor=actor)]
     return [f"{label}　{kinds.count(code)}件" for code, label in _LABELS.items() if code in kinds]
 
 
 def _place(stored: StoredFile, number: int | str) -> str:
-    """By the digest of the encrypted file: after a restore, no other upload can meet these pictures."""
+    """Return the storage path of a page's cached image.
+
+    It uses the encrypted file's digest, so that after a restore no other upload can be matched with these images.
+    """
     return f"pages/{stored.digest}/{number}"
 
 

@@ -1,4 +1,4 @@
-"""The task that leads the office from a withheld word that has gone out to 事故の報告."""
+"""The home page task that prompts the office to report an incident (事故の報告) when withheld words were sent out."""
 
 from disclosures.models import DisclosureRequest
 from nerima_core.web.tasks import Priority, Task, TaskSource

@@ -7,7 +7,10 @@ from nerima_core.files.redaction_engine.characters import folded
 
 
 def likely_names_in_title(case: DisclosureRequest, title: str, besides: list[str]) -> list[str]:
-    """Return the names that are news to the requester, without those that `besides` points out already."""
+    """Return the likely names in a document title that the requester does not already know.
+
+    Names that contain a word in `besides`, which is already reported, are omitted.
+    """
     names = [name for name in find_names(title) if not any(folded(other) in folded(name) for other in besides)]
     if not names:
         return []

@@ -1,4 +1,4 @@
-"""The pages of one document; `pk` is the document's."""
+"""URL patterns for the redaction pages of one document. `pk` is the document's id."""
 
 from django.urls import path
 

@@ -1,7 +1,8 @@
-"""What the decision in force withholds of one document.
+"""Look up the parts of a document that the decision in force withholds.
 
-A mark names its part by the digest of the part's wording and ground, not by a row. So it follows an unchanged part
-through a retyped list and through a ruling, and must be decided again wherever the part has changed.
+A mark refers to its part by a digest of the part's wording and ground, not by a foreign key. It therefore stays
+attached to an unchanged part when the list is re-entered or a ruling is made, and must be reviewed again if the part
+changes.
 """
 
 from collections.abc import Iterable
@@ -20,7 +21,10 @@ _NO_NEW_DECISION = "裁決に基づく決定と、その開示しない部分を
 
 
 class WithheldPart(NamedTuple):
-    """不開示部分; `row` is its `Withholding`, and None for a part of the decision after a ruling."""
+    """A withheld part (不開示部分) of a document, decrypted.
+
+    `row` is the id of its `Withholding`, or None for a part of the decision after a ruling.
+    """
 
     key: int
     number: int
@@ -31,7 +35,10 @@ class WithheldPart(NamedTuple):
 
 
 class Basis(NamedTuple):
-    """`appeal`: the last ruling that changed the decision. `obstacle`: why no copy can be made, as a sentence."""
+    """The withheld parts on which a document's redaction is based.
+
+    `appeal` is the appeal whose ruling last changed the decision. `obstacle` is a message if no copy can be made.
+    """
 
     parts: list[WithheldPart]
     appeal: Appeal | None = None
@@ -39,32 +46,33 @@ class Basis(NamedTuple):
 
 
 def part_key(document: Document, text: str, ground: Ground | None) -> int:
-    """What marks know a part by."""
+    """Return the digest of a withheld part's document, wording and ground, by which marks refer to the part."""
     return keyed(document.case.key, "part", document.pk, text, ground and ground.pk)
 
 
 def basis_of(document: Document) -> Basis:
-    """Before the decision, the parts as they are typed."""
+    """Return the document's withheld parts under the decision in force or, before a decision, as entered so far."""
     if document.case.kind != RequestKind.DISCLOSURE:
         return Basis([], obstacle=NOT_DISCLOSED)
     appeal = _last_ruling(document)
     if appeal is None:
         is_shown = document.outcome is None or document.outcome.kind in SHOWING
         return Basis(typed_parts(document), obstacle="" if is_shown else NOT_DISCLOSED)
-    kind = appeal.new_kind or current_decision.new_kind_of(appeal)  # a draft's letter names the pages of its marks
-    if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone names no parts
+    # a draft decision's letter cites the pages of its marks
+    kind = appeal.new_kind or current_decision.new_kind_of(appeal)
+    if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone defines no withheld parts
         return Basis(_of(document, current_decision.parts_before(appeal)), appeal, _NO_NEW_DECISION)
     return Basis(_of(document, current_decision.parts_after(appeal)), appeal, "" if kind in SHOWING else NOT_DISCLOSED)
 
 
 def same_parts(document: Document, others: Iterable[Document]) -> dict[int, int]:
-    """The keys of the document's parts, by the keys that the same wording and ground have in `others`."""
+    """Return a dict from the key that each of this document's withheld parts would have in `others` to its key here."""
     parts = basis_of(document).parts
     return {part_key(other, one.text, one.ground): one.key for other in others for one in parts}
 
 
 def typed_parts(document: Document) -> list[WithheldPart]:
-    """Those of the first decision."""
+    """Return the document's withheld parts as entered for the first decision, ignoring rulings."""
     found = []
     for number, row in enumerate(prefetches.of(document, "withholdings"), 1):
         text = row.opened("part")
@@ -75,7 +83,7 @@ def typed_parts(document: Document) -> list[WithheldPart]:
 
 
 def former_wordings(document: Document) -> dict[int, str]:
-    """By key, every wording that a part of the document ever had."""
+    """Return a dict from part key to wording for every withheld part that the document has ever had."""
     case = document.case
     rows = [*case.withholdings.model.history.filter(document=document.pk)]
     rows += case.new_withholdings.filter(document=document)
@@ -92,7 +100,10 @@ def _of(document: Document, parts: list[current_decision.DecryptedPart]) -> list
 
 
 def _last_ruling(document: Document) -> Appeal | None:
-    """Each 実施機関 of a shared decision has rulings of its own."""
+    """Return the appeal with the latest ruling that overturned the decision on this document, or None.
+
+    In a shared decision, each organ (実施機関) has its own rulings.
+    """
     if document.outcome_id is None:
         return None
     rows = [one for one in prefetches.standing(document.case, "appeals") if one.outcome_id == document.outcome_id]

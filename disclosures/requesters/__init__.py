@@ -1,4 +1,4 @@
-"""請求者: who asks, stored encrypted; representation, the search by name, and the log of each access.
+"""Requesters (請求者): their encrypted details, representatives, the search by name, and the access log.
 
 Start at `services/people.py`; `services/names.py` keeps names out of unencrypted text.
 """

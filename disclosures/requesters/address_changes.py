@@ -1,4 +1,4 @@
-"""What is posted after a letter, such as the copies, goes to where its addressee lives now."""
+"""Detect a change of addressee after a letter was sent, so that later mail such as copies goes to the new address."""
 
 from disclosures.letters import drafting, redraft_merge
 from disclosures.letters.drafting import Words
@@ -10,7 +10,7 @@ _PARTS = {"name": "to_name", "postcode": "to_postcode", "address": "to_address"}
 
 
 def present_addressee(letter: Letter, words: Words) -> Words:
-    """Return what replaces the addressee of a letter that has left, if the addressee has changed since."""
+    """Return the current name and address for a sent letter if they have changed since drafting; otherwise {}."""
     if not letter.sent_on or not drafting.has_address(letter):
         return {}
     fresh = drafting.draft(letter, person_of(letter.case))
@@ -21,11 +21,14 @@ def present_addressee(letter: Letter, words: Words) -> Words:
 
 
 def has_moved_since(letter: Letter) -> bool:
-    """Return whether the requester's address is no longer the one to which this letter was drafted."""
+    """Return whether the requester's address differs from the one for which the letter was drafted."""
     return _as_drafted(decrypt_letter(letter), "address") != person_of(letter.case)["address"]
 
 
 def _as_drafted(words: Words, fact: str) -> str:
-    """A letter of an early release has no snapshot of its facts."""
+    """Return the addressee's name, postcode or address as recorded when the letter was drafted.
+
+    A letter of an early release has no snapshot of its facts, so its printed text is used.
+    """
     stored = words.get(redraft_merge.FACTS, {}).get(fact)
     return str(stored[1] if stored else words[_PARTS[fact]])

@@ -1,4 +1,4 @@
-"""生年月日 of the person whose data is asked for: read from what was typed, and kept as one spelling in 和暦."""
+"""Parse the data subject's date of birth (生年月日), and store it in a single Japanese-era (和暦) format."""
 
 import re
 from datetime import date
@@ -11,9 +11,11 @@ _EXAMPLE = "（例：昭和55年4月1日、S55.4.1、1980/4/1）"
 
 
 def normalized(typed: str, received_on: date) -> str:
-    """「昭和55年4月1日」; empty for an empty field or template. Raises ValidationError at `birth_date`.
+    """Parse an entered birth date, and return it in the form 「昭和55年4月1日」; "" for empty input or a blank
+    template.
 
-    Unlike other dates it gets no year or era from today: 「5.4.1」 may be a child or a centenarian.
+    Raises ValidationError for the field `birth_date`. Unlike other dates, a missing year or era is not inferred from
+    today, because 「5.4.1」 could be a child or a centenarian.
     """
     typed = re.sub(r"生(?:まれ)?\Z", "", typed.strip())
     if not typed:
@@ -33,7 +35,7 @@ def normalized(typed: str, received_on: date) -> str:
 
 
 def spellings(stored: str) -> list[str]:
-    """The usual ways to write a normalized date, in 和暦 and in the Western calendar."""
+    """Return the common ways of writing a normalized birth date, in Japanese eras (和暦) and the Western calendar."""
     day = wareki.parse(stored).start if stored else None
     if day is None:
         return []

@@ -1,4 +1,4 @@
-"""The step that a request by a 任意代理人 has more than others."""
+"""The extra step for a request by an appointed representative (任意代理人): confirming the data subject's wish."""
 
 from collections.abc import Iterator
 
@@ -9,7 +9,10 @@ from nerima_core.web.steps import Step
 
 
 def own_wish(progress: RequestProgress) -> Iterator[Step]:
-    """It leads until the decision, and can be made up for until the closing."""
+    """Yield the step of confirming the data subject's own wish, for a request by an appointed representative.
+
+    It is required until the decision, and can still be recorded until the request is closed.
+    """
     case, title = progress.case, "本人の意思の確認"
     if not is_by_mandate(case):
         return

@@ -1,6 +1,7 @@
-"""内訳: the requests of a year by month, 実施機関 and kind of requester, with their outcomes and copies.
+"""Break down (内訳) a fiscal year's requests by month, organ and kind of requester, with their outcomes and copies.
 
-The database counts. Everything belongs to the month in which its request was received, and each decision counts.
+The counting is done in the database. Everything is attributed to the month in which its request was received, and each
+decision counts separately.
 """
 
 from collections import Counter, defaultdict
@@ -30,9 +31,9 @@ from nerima_core.organization.models import Department, DepartmentKind
 
 _MONTHS = (*range(4, 13), 1, 2, 3)
 _OTHER_ORGANS = {SEVERAL_ORGANS: "複数の実施機関", NO_ORGAN: "所管課への照会なし"}
-# Earlier releases had no method for both, and took the copies of one visit with its 閲覧.
+# Earlier releases had no combined method, and recorded copies given during a visit under viewing (閲覧).
 _HAS_COPIES = ~Q(method=Method.READING) | Q(sheets__gt=0) | Q(discs__gt=0)
-# 開示の実施: label, unit and aggregate by code.
+# The columns about carrying out disclosure (開示の実施): code to (label, unit, aggregate).
 _EXECUTIONS: Mapping[str, tuple[str, str, Any]] = {
     "readings": ("閲覧", "件", Count("pk", filter=Q(method__in=(Method.READING, Method.BOTH)))),
     "copies": ("写しの交付", "件", Count("pk", filter=_HAS_COPIES & Q(returned_on=None))),
@@ -45,7 +46,10 @@ Counts = Mapping[tuple[int, str], Mapping[int, Counter[tuple[str, str]]]]
 
 @dataclass(frozen=True)
 class Measure:
-    """A column. `code` is REQUESTS, an outcome or a code of _EXECUTIONS; without a `kind` it is of all requests."""
+    """A column of a breakdown table.
+
+    `code` is REQUESTS, an outcome kind or a key of _EXECUTIONS. An empty `kind` means all kinds of request.
+    """
 
     group: str
     label: str
@@ -54,13 +58,13 @@ class Measure:
     unit: str = "件"
 
     def of(self, counts: Counter[tuple[str, str]]) -> int:
-        """Its number among the counts of one row."""
+        """Return this column's number from one table row's `counts`."""
         return sum(number for (code, kind), number in counts.items() if code == self.code and self.kind in ("", kind))
 
 
 @dataclass(frozen=True)
 class Breakdown:
-    """One table."""
+    """One table of request statistics, broken down by month, organ or kind of requester."""
 
     code: str
     heading: str
@@ -70,12 +74,15 @@ class Breakdown:
 
     @property
     def groups(self) -> list[tuple[str, int]]:
-        """The upper row of the header: each heading with the number of its columns."""
+        """The upper header row, as (heading, number of columns spanned) pairs."""
         return [(group, len(list(columns))) for group, columns in groupby(self.measures, lambda one: one.group)]
 
 
 def breakdowns(year: int) -> list[Breakdown]:
-    """The three tables, each cell beside that of the year before; five queries however many requests there are."""
+    """Return the fiscal year's request statistics by month, organ and kind of requester, as three tables.
+
+    Each cell also has the previous year's figure. This takes five queries, however many requests there are.
+    """
     counts = _count((year, year - 1))
     measures = list(_measures(year, _total(counts[year, MONTH])))
     labels = {
@@ -117,7 +124,7 @@ def _total(rows: Mapping[int, Counter[tuple[str, str]]]) -> Counter[tuple[str, s
 
 
 def _measures(year: int, total: Counter[tuple[str, str]]) -> Iterator[Measure]:
-    """Kinds and outcomes that the year did not have get no column."""
+    """Yield the columns of the breakdown tables, omitting request kinds and outcomes that did not occur in the year."""
     regime = regime_of(year)
     kinds = [kind for kind in KINDS[regime] if total[REQUESTS, kind]]
     for kind in kinds:

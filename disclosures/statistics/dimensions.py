@@ -1,4 +1,4 @@
-"""内訳の区分: the month, the 実施機関 and the kind of requester of a request, as SQL expressions.
+"""SQL expressions for the dimensions of the request statistics: month, organ (実施機関) and kind of requester.
 
 Each gives a request exactly one value, so that every breakdown adds up to the same totals.
 """
@@ -13,11 +13,14 @@ from disclosures.models import Referral
 MONTH, ORGAN, REQUESTER_KIND = "month", "organ", "requester_kind"
 HEADINGS = {MONTH: "月別", ORGAN: "実施機関別", REQUESTER_KIND: "請求者の区分別"}
 NO_ORGAN, SEVERAL_ORGANS = 0, -1
-_LEVELS = 5  # of the organisation, its 実施機関 included
+_LEVELS = 5  # depth of the department tree, including the organ
 
 
 def expressions(path: str = "") -> dict[str, Any]:
-    """By dimension; `path` leads from the queried model to the request ("case__")."""
+    """Return a dict from each dimension's code to its SQL expression.
+
+    `path` is the lookup prefix from the queried model to the request, such as "case__".
+    """
     return {
         MONTH: ExtractMonth(f"{path}received_on"),
         ORGAN: _organ(path),
@@ -26,7 +29,11 @@ def expressions(path: str = "") -> dict[str, Any]:
 
 
 def _organ(path: str) -> Coalesce:
-    """That of the departments asked. One that holds nothing counts only where none of them holds anything."""
+    """Return an expression for the id of the organ whose departments the request was referred to.
+
+    It is SEVERAL_ORGANS or NO_ORGAN unless there is exactly one. A department that has none of the data counts only if
+    no department has any.
+    """
     referrals = Referral.objects.standing().order_by()
     may_hold = Q(is_held=True) | Q(is_held=None)
     others_may_hold = Exists(referrals.filter(may_hold, case=OuterRef("case")))

@@ -1,4 +1,4 @@
-"""The alert about withheld words that have already gone out."""
+"""The template tag that warns about withheld words that were already sent out."""
 
 from django import template
 
@@ -12,7 +12,10 @@ register = template.Library()
 
 @register.inclusion_tag("disclosures/_exposures.html", takes_context=True)
 def exposure_alert(context: template.Context, case: DisclosureRequest, *, has_link: bool = True) -> dict[str, object]:
-    """Show the pending exposures to whoever can settle them. `has_link` adds the link to that form."""
+    """Render an alert about withheld words that were sent out, for users who may resolve it.
+
+    `has_link` adds a link to the form that resolves it.
+    """
     if case.exposure_found_on is None or case.erased_on or not rules.may(context["user"], SETTLE):
         return {}
     return {"user": context["user"], "case": case, "lines": Exposures.of(case).describe_pending(), "has_link": has_link}

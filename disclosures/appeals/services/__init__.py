@@ -1,1 +1,1 @@
-"""Writes of an appeal."""
+"""Services that write an appeal and its related rows."""

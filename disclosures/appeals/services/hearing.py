@@ -1,4 +1,4 @@
-"""Writes of an appeal's hearing, and of the decision that follows its ruling."""
+"""Services that record an appeal's hearing events and stays, and the decision that follows its ruling."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -48,7 +48,7 @@ _FOLLOWS = {
     EventKind.STAY_ANSWERED: STAY_DECISIONS,
     EventKind.SEPARATED: (EventKind.JOINED,),
 }
-# The events that would be left without their ground if such an event were taken back.
+# For each kind of event, the later kinds that depend on it and therefore block its removal.
 _ANSWERS: dict[str, tuple[EventKind, ...]] = {
     EventKind.STAY_ASKED: (EventKind.STAY_REFUSED, EventKind.STAY_ANSWERED),
     EventKind.STAY_REFUSED: (EventKind.STAY_ANSWERED,),
@@ -56,7 +56,7 @@ _ANSWERS: dict[str, tuple[EventKind, ...]] = {
     EventKind.ORAL_ASKED: (EventKind.ORAL_SET,),
     EventKind.JOINED: (EventKind.SEPARATED,),
 }
-# The notices that are owed once more after such an event.
+# For each kind of event, the notices that must be sent again after it.
 _RENEWS = {
     EventKind.ORDER: (ORDER_TOLD,),
     EventKind.STAY: (STAY_TOLD, STAY_END_TOLD),
@@ -75,7 +75,7 @@ def record_appeal_event(
     due_on: date | None = None,
     note: str = "",
 ) -> AppealEvent:
-    """審理の経過の登録. Raises DomainError, WrongDay, ValidationError."""
+    """Record an event in the appeal's hearing (審理の経過). Raises DomainError, WrongDay or ValidationError."""
     checked = _reported_by if kind in BY_THE_BOARD else _running_on
     appeal = checked(appeal, happened_on, on, actor, "record_appeal_event")
     if kind not in EVENT_WORDS:
@@ -118,7 +118,10 @@ def _require_new_application(appeal: Appeal, day: date) -> None:
 def decide_stay(
     appeal: Appeal, *, is_granted: bool, happened_on: date, on: date, actor: Actor, note: str = ""
 ) -> AppealEvent:
-    """Grant or refuse the application for a stay (行政不服審査法第25条第7項). Raises as `record_appeal_event`."""
+    """Grant or refuse the pending application for a stay (行政不服審査法第25条第7項).
+
+    Raises DomainError, WrongDay or ValidationError.
+    """
     appeal = _running_on(appeal, happened_on, on, actor, "decide_stay")
     if (application := open_application(appeal)) is None:
         raise DomainError("決定していない執行停止の申立てがありません。")
@@ -134,7 +137,10 @@ def decide_stay(
 
 @transaction.atomic
 def stay_disclosure(appeal: Appeal, *, happened_on: date, on: date, actor: Actor, note: str = "") -> AppealEvent:
-    """執行停止: nothing is disclosed until it is lifted or the appeal ends. Raises as `record_appeal_event`."""
+    """Order a stay of execution (執行停止), which blocks disclosure until it is lifted or the appeal ends.
+
+    Raises DomainError, WrongDay or ValidationError.
+    """
     appeal = _running_on(appeal, happened_on, on, actor, "stay_disclosure")
     if not appeal.is_by_third_party:
         raise DomainError("執行停止は、開示する決定に対する第三者の審査請求について登録します。")
@@ -151,7 +157,10 @@ def stay_disclosure(appeal: Appeal, *, happened_on: date, on: date, actor: Actor
 
 @transaction.atomic
 def lift_stay(appeal: Appeal, *, happened_on: date, on: date, actor: Actor, note: str = "") -> AppealEvent:
-    """執行停止の解除 while the appeal goes on. Raises as `record_appeal_event`."""
+    """Lift the stay of execution (執行停止) while the appeal continues.
+
+    Raises DomainError, WrongDay or ValidationError.
+    """
     appeal = _running_on(appeal, happened_on, on, actor, "lift_stay")
     if (stay := last_stay(appeal)) is None or stay.ended_on:
         raise DomainError("解除する執行停止がありません。")
@@ -173,7 +182,8 @@ def _enter(
 ) -> AppealEvent:
     values = {"appeal": appeal, "kind": kind, "happened_on": day, "due_on": due_on}
     new = AppealEvent(case=appeal.case), actor, action, values, {"note": note}
-    # A stay refuses a second click by itself, and may be ordered again on the day on which it was lifted.
+    # Stay events have their own checks against double submission, and a stay may be ordered again on the day it was
+    # lifted.
     is_guarded = kind in (*STAY_EVENTS, EventKind.STAY_ASKED, EventKind.STAY_REFUSED)
     event: AppealEvent = write(*new) if is_guarded else enter(*new)[0]
     for party in parties_of(appeal) if kind in _RENEWS else ():
@@ -184,9 +194,9 @@ def _enter(
 
 @transaction.atomic
 def remove_appeal_event(event: AppealEvent, *, reason: str, actor: Actor) -> AppealEvent:
-    """審理の経過の取消し. A later order had cleared the day on which the one before it was sent, which comes back.
+    """Strike out an event of the appeal's hearing. Raises DomainError, RowTakenBack or ReasonRequired.
 
-    Raises DomainError, RowTakenBack, ReasonRequired.
+    Removing a correction order restores the previous order's sending date, which the later order had cleared.
     """
     action = "remove_appeal_event"
     event = remove_row(event, action=action, reason=reason, actor=actor)
@@ -204,7 +214,7 @@ def remove_appeal_event(event: AppealEvent, *, reason: str, actor: Actor) -> App
         told = versions.exclude(order_told_on=None).last()
         if told is None or told.order_told_on < order.happened_on:
             continue
-        # Not a day that was cleared because its letter had not left.
+        # Do not restore a date that was cleared because its letter turned out not to have been sent.
         if versions.filter(history_id__gt=told.history_id)[0].action == "record_appeal_event":
             party.order_told_on = told.order_told_on
             party.save_as(actor, action=action, reason=reason)
@@ -232,10 +242,11 @@ def redecide_appeal(
     notified_on: date | None = None,
     checked_titles: Sequence[str] = (),
 ) -> Appeal:
-    """裁決に基づく決定, or its correction; `notified_on`: of a notice that was made elsewhere.
+    """Record or correct the new decision after a ruling (裁決に基づく決定).
 
-    Without `decided_on` it is a draft until its letter's 決裁.
-    Raises DomainError, WrongDay, ValidationError.
+    Without `decided_on` it is a draft until its letter is approved (決裁). `notified_on` is the date of a notice made
+    outside this system.
+    Raises DomainError, WrongDay or ValidationError.
     """
     action = "redecide_appeal"
     appeal = locked_row(appeal, actor, action)
@@ -264,7 +275,7 @@ def redecide_appeal(
 
 
 def why_not_redecidable(appeal: Appeal) -> str:
-    """A sentence where no new decision can be entered or corrected; else empty."""
+    """Return a message saying why no decision after the ruling can be entered or corrected, or "" if one can."""
     if not results_allowed(as_ruled(appeal)):
         return "決定を取り消し、または変更する裁決がないため、新たな決定はありません。"
     if appeal.outcome is not None and appeal.outcome.is_replaced:

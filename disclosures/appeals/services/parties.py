@@ -1,4 +1,6 @@
-"""The parties to an appeal: 参加人, and the notices that each party is owed (法第105条第2項, 第107条第1項)."""
+"""Services for an appeal's parties: participants (参加人), agents, and their required notices (法第105条第2項,
+第107条第1項).
+"""
 
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass
@@ -20,12 +22,12 @@ from nerima_core.history.write_context import Actor
 
 @dataclass(frozen=True)
 class Person:
-    """A third party who was heard, or someone by name; with neither, the requester."""
+    """A person in an appeal: a third party who was heard, someone identified by name, or with neither the requester."""
 
     third_party: ThirdParty | None = None
     name: str = ""
     address: str = ""
-    postcode: str = ""  # of the requester
+    postcode: str = ""  # only for the requester
 
     @property
     def is_requester(self) -> bool:
@@ -38,7 +40,7 @@ class Person:
 
 
 def add_party(appeal: Appeal, role: PartyRole, person: Person, actor: Actor, action: str) -> AppealParty:
-    """The person's row in an appeal whose request is locked; a new one, in `role`, where there is none."""
+    """Return the person's AppealParty row, creating one with `role` if there is none. The request must be locked."""
     if there := next(filter(person.matches, parties_of(appeal)), None):
         return there
     values = {"appeal": appeal, "role": role, "third_party": person.third_party}
@@ -48,7 +50,10 @@ def add_party(appeal: Appeal, role: PartyRole, person: Person, actor: Actor, act
 
 
 def list_parties(appeal: Appeal, actor: Actor, action: str) -> None:
-    """Keep a row for the requester and for each third party who objects, as 法第105条第2項 names them."""
+    """Ensure that the appeal has a party row for the requester and for each objecting third party (法第105条第2項).
+
+    Removes an objector who has stopped objecting and has not been notified of the consultation.
+    """
     add_party(appeal, PartyRole.REQUESTER if appeal.is_by_third_party else PartyRole.APPELLANT, Person(), actor, action)
     objecting = objectors(appeal)
     for third_party in objecting:
@@ -63,7 +68,10 @@ def list_parties(appeal: Appeal, actor: Actor, action: str) -> None:
 def join_appeal(
     appeal: Appeal, *, person: Person, joined_on: date, opposes: bool, on: date, actor: Actor
 ) -> AppealParty:
-    """参加人の登録; `opposes`: they have said that they oppose the disclosure. Raises WrongDay, ValidationError."""
+    """Add the person to the appeal as a participant (参加人). Raises WrongDay or ValidationError.
+
+    `opposes` means that they have stated their opposition to the disclosure.
+    """
     appeal = locked_row(appeal, actor, "join_appeal")
     if appeal.ruled_on is not None:
         raise ValidationError("裁決済みの審査請求には、参加人を追加できません。")
@@ -84,7 +92,10 @@ def join_appeal(
 
 @transaction.atomic
 def remove_participant(party: AppealParty, *, reason: str, actor: Actor) -> AppealParty:
-    """参加人の取消し; a requester or an objector is still owed the notice of a 諮問. Raises DomainError."""
+    """Remove a participant (参加人) from the appeal. Raises DomainError.
+
+    The requester or an objector stays a party in that role, since they must still be notified of a consultation (諮問).
+    """
     party = locked_row(party, actor, "remove_participant")
     appeal = party.appeal
     appeal.case = party.case
@@ -100,7 +111,10 @@ def remove_participant(party: AppealParty, *, reason: str, actor: Actor) -> Appe
 
 @transaction.atomic
 def edit_address(row: ThirdParty | AppealParty, *, address: str, actor: Actor) -> None:
-    """住所の訂正; a party who was heard has the address of that hearing. Raises DomainError, ValidationError."""
+    """Correct the address of a third party or of a party to an appeal. Raises DomainError or ValidationError.
+
+    For a party who was heard as a third party, the address is stored on the ThirdParty row.
+    """
     action = "edit_party_address" if isinstance(row, AppealParty) else "edit_third_party_address"
     row = locked_row(row, actor, action)
     if isinstance(row, AppealParty):
@@ -112,14 +126,14 @@ def edit_address(row: ThirdParty | AppealParty, *, address: str, actor: Actor) -
 
 @transaction.atomic
 def edit_party_agent(party: AppealParty, *, agent: Agent, actor: Actor) -> AppealParty:
-    """Name the party's 代理人, or another one; an empty `agent` ends the representation. Raises ValidationError."""
+    """Set or replace the party's agent (代理人). An empty `agent` ends the representation. Raises ValidationError."""
     party = locked_row(party, actor, "edit_party_agent")
     store_agent(party, agent, actor, "edit_party_agent")
     return party
 
 
 def store_agent(party: AppealParty, agent: Agent, actor: Actor, action: str) -> None:
-    """Write the 代理人 of a party whose request is locked. Raises ValidationError."""
+    """Validate and save the party's agent (代理人). The request must be locked. Raises ValidationError."""
     if agent.agent_name.strip() and not agent.agent_address.strip():
         raise ValidationError({"agent_address": "書類の送付先になるため、代理人の住所または事務所を入力してください。"})
     if not agent.agent_name.strip() and (agent.agent_address.strip() or agent.agent_postcode.strip()):
@@ -129,7 +143,10 @@ def store_agent(party: AppealParty, agent: Agent, actor: Actor, action: str) -> 
 
 @transaction.atomic
 def notify_party(party: AppealParty, *, days: Mapping[str, date], on: date, actor: Actor) -> AppealParty:
-    """関係人への通知: when each notice went out, by its field (NOTICES). Raises WrongDay, ValidationError."""
+    """Record the days on which notices were sent to the party. Raises WrongDay or ValidationError.
+
+    `days` is keyed by the field names in NOTICES.
+    """
     party = locked_row(party, actor, "notify_party")
     require_party_days(party, days, on)
     write(party, actor, "notify_party", days, {})
@@ -137,7 +154,7 @@ def notify_party(party: AppealParty, *, days: Mapping[str, date], on: date, acto
 
 
 def require_party_days(party: AppealParty, days: Mapping[str, date], on: date) -> None:
-    """Raise as `notify_party` does."""
+    """Raise WrongDay or ValidationError unless `days` gives valid sending dates for notices that the party must get."""
     due = {} if party.appeal.is_removed else owed(party)
     if not days:
         raise ValidationError("通知した日を入力してください。" if due else "この関係人に必要な通知はありません。")

@@ -1,4 +1,6 @@
-"""公示送達: a 裁決書 that cannot be sent is served by public notice (行政不服審査法第51条第2項, 第3項)."""
+"""Services for serving a written ruling that cannot be sent by public notice (公示送達, 行政不服審査法第51条第2項,
+第3項).
+"""
 
 from datetime import date
 
@@ -23,7 +25,10 @@ from nerima_core.history.write_context import Actor
 
 @transaction.atomic
 def begin_public_notice(party: AppealParty, *, happened_on: date, note: str, on: date, actor: Actor) -> AppealEvent:
-    """Record the day on which the notice began, and in `note` why. Raises DomainError, WrongDay, ValidationError."""
+    """Record the start of serving the ruling on the party by public notice. `note` says why it cannot be sent.
+
+    Raises DomainError, WrongDay or ValidationError.
+    """
     party = _unserved(party, actor, "begin_public_notice")
     if public_notice_of(party):
         raise DomainError("公示送達を開始済みです。日付の誤りは、「処理の経過」で登録を取り消してから改めます。")
@@ -46,7 +51,10 @@ def begin_public_notice(party: AppealParty, *, happened_on: date, note: str, on:
 
 @transaction.atomic
 def complete_public_notice(party: AppealParty, *, on: date, actor: Actor) -> AppealParty:
-    """The 裁決書 counts as sent on the day after the two weeks, whenever that is entered. Raises DomainError."""
+    """Record the ruling as served on the party by public notice. Raises DomainError.
+
+    It counts as sent on the day after the two weeks, whenever this is entered.
+    """
     party = _unserved(party, actor, "complete_public_notice")
     if (notice := public_notice_of(party)) is None:
         raise DomainError("公示送達の開始が未登録です。先に、公示を始めた日を登録してください。")

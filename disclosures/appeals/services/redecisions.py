@@ -1,4 +1,6 @@
-"""What the decision after a ruling withholds: as it is entered, or as the ruling has it."""
+"""Services that store the result and withheld parts of the decision after a ruling, as entered or as the ruling
+implies.
+"""
 
 from collections.abc import Sequence
 
@@ -16,13 +18,16 @@ from nerima_core.history.write_context import Actor
 
 
 def draft_from_ruling(appeal: Appeal, actor: Actor) -> None:
-    """The draft of the decision that follows from the parts that the ruling opens; its request is locked."""
+    """Draft the new decision from the parts that the ruling discloses, unless a decision exists already.
+
+    The request must be locked.
+    """
     if opened_in(appeal, RULED) and not appeal.new_kind:
         plan_decision(appeal, actor)
 
 
 def implied_decision(appeal: Appeal) -> tuple[OutcomeKind, list[DecryptedPart]] | None:
-    """Return the result and the withheld parts if the ruling, or its draft, leaves nothing to choose."""
+    """Return the result and withheld parts that the ruling or its draft dictates, or None if there is a choice."""
     allowed = results_allowed(as_ruled(appeal))
     if not (opened := opened_in(appeal, RULED)):
         return (allowed[0], []) if allowed in ([OutcomeKind.FULL], [OutcomeKind.ACCEPTED]) else None
@@ -30,13 +35,16 @@ def implied_decision(appeal: Appeal) -> tuple[OutcomeKind, list[DecryptedPart]] 
     kind = OutcomeKind.PARTIAL if parts else OutcomeKind.FULL
     try:
         _check_parts(appeal, kind, parts)
-    except ValidationError, DomainError:  # a part lacks its ground, so the decision's own step asks
+    except ValidationError, DomainError:  # e.g. a missing ground; the user must enter it
         return None
     return (kind, parts) if kind in allowed else None
 
 
 def plan_decision(appeal: Appeal, actor: Actor) -> None:
-    """Make the implied decision the draft of a locked appeal, in place of any other."""
+    """Save the decision that the ruling implies as the appeal's draft decision, replacing any other.
+
+    If the ruling implies none, discard the draft. The appeal must be locked.
+    """
     if implied := implied_decision(appeal):
         kind, parts = implied
         store_parts(appeal, kind, parts, actor, "redecide_appeal")
@@ -46,7 +54,7 @@ def plan_decision(appeal: Appeal, actor: Actor) -> None:
 
 
 def discard_decision(appeal: Appeal, actor: Actor, action: str) -> None:
-    """End the draft of a decision together with the draft of the ruling that it followed."""
+    """Discard the appeal's draft decision and its withheld parts, as when the draft ruling behind it is dropped."""
     if appeal.has_draft:
         for row in appeal.case.new_withholdings.standing().filter(appeal=appeal):
             write(row, actor, action, {"is_removed": True}, {})
@@ -56,7 +64,10 @@ def discard_decision(appeal: Appeal, actor: Actor, action: str) -> None:
 def store_parts(
     appeal: Appeal, kind: OutcomeKind, withheld: Sequence[DecryptedPart], actor: Actor, action: str
 ) -> None:
-    """In place of those that it has. Raises DomainError, ValidationError, before anything is written."""
+    """Validate and save the parts withheld by the decision after the ruling, replacing the stored ones.
+
+    Raises DomainError or ValidationError before anything is written.
+    """
     parts = [one._replace(part=one.part.strip(), reason=one.reason.strip()) for one in withheld]
     _check_parts(appeal, kind, parts)
     if parts != parts_after(appeal):

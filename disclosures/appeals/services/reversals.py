@@ -25,9 +25,9 @@ FOLLOWING = (
 
 @transaction.atomic
 def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
-    """裁決の登録の取消し, with the days, the decision and the drafts after it; also of a draft, or of a 取下げ.
+    """Undo a recorded ruling, draft ruling or withdrawal (取下げ), with the notice dates, decision and drafts after it.
 
-    Raises DomainError, ReasonRequired.
+    Raises DomainError or ReasonRequired.
     """
     appeal = locked_row(appeal, actor, _ACTION)
     if not (appeal.ruled_on or appeal.draft_ruling):
@@ -41,7 +41,10 @@ def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
 
 
 def return_ruling_to_draft(appeal: Appeal, actor: Actor) -> None:
-    """Of a locked request, after the 差戻し of an approved 裁決書. Raises as `undo_appeal_ruling`."""
+    """Turn the ruling back into a draft after its approved letter (裁決書) was returned (差戻し).
+
+    The request must be locked. Raises DomainError if something already relies on the ruling.
+    """
     _unmake(_unless_relied_on(appeal), appeal.ruling, actor, "決裁後の差戻し")
 
 
@@ -62,7 +65,7 @@ def _unmake(appeal: Appeal, draft: str, actor: Actor, reason: str) -> None:
     appeal.ruling = ""
     appeal.draft_ruling = draft
     appeal.follows_approval = False
-    # A decision whose letter was returned with the 裁決書 stays, as a draft.
+    # A decision whose letter was returned together with the written ruling (裁決書) is kept as a draft.
     if not (draft and appeal.letters.filter(kind=LetterKind.DECISION, status=PaperStatus.DRAFT).exists()):
         appeal.new_kind = ""
         appeal.seal(new_reason="")
@@ -77,7 +80,10 @@ def _unmake(appeal: Appeal, draft: str, actor: Actor, reason: str) -> None:
 
 @transaction.atomic
 def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
-    """審査請求の取消し; a request that was only withdrawn counts as that again. Raises DomainError, ReasonRequired."""
+    """Strike out an appeal that was recorded by mistake. Raises DomainError or ReasonRequired.
+
+    A request that had only been withdrawn gets that status back.
+    """
     appeal = locked_row(appeal, actor, "remove_appeal")
     case = appeal.case
     executions = case.executions.standing().filter(outcome=appeal.outcome_id)
@@ -96,7 +102,7 @@ def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
 
 
 def _resting_on(appeal: Appeal, ruled_on: date) -> str:
-    """What others have got or done because of the ruling, in words; else empty."""
+    """Return a label for something issued or recorded because of the ruling, or "" if there is nothing."""
     case, is_changed = appeal.case, overturns(appeal)
     if case.letters.issued().filter(appeal=appeal, kind__in=FOLLOWING).exists():
         return "発出済みの書類"

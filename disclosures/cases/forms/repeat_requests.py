@@ -1,4 +1,6 @@
-"""A second request at one visit takes the way of receipt and the proofs of the first, once that is confirmed."""
+"""The form for a second request from the same visit, which can reuse the first one's intake method and
+identity proofs.
+"""
 
 from typing import Any
 
@@ -69,6 +71,9 @@ class RepeatRequestForm(ReceiveRequestForm):
 
 
 def _is_of_today(case: DisclosureRequest) -> bool:
-    """Two requests that came in one envelope may be entered on a later day."""
+    """Return whether the request was received or first entered today.
+
+    Two requests that came in one envelope may be entered on a later day.
+    """
     today = timezone.localdate()
     return bool(case.received_on == today or timezone.localdate(case.history.earliest().history_date) == today)

@@ -1,4 +1,4 @@
-"""The steps of a request (対応の手順), from the predicates that its services enforce."""
+"""Builds a request's list of steps (対応の手順) from the same conditions that its services enforce."""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -19,7 +19,10 @@ from nerima_core.web.steps import Step, blocking_step
 
 @request_cache_scope()
 def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, compares: bool = True) -> list[Step]:
-    """In the order of the work; `may`: the actions that the reader has on this request. No step quotes sealed text."""
+    """Return the request's steps in working order. `may` has the actions that the user is allowed on this request.
+
+    No step quotes encrypted text.
+    """
     progress = RequestProgress(case, may, today, compares)
     recipients = list(after_decision.recipients(progress))
     is_ruled = any(appeal.ruled_on for appeal in progress.appeals)
@@ -48,7 +51,9 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, comp
 
 
 def _without_early_reasons(steps: list[Step]) -> list[Step]:
-    """The decision need not say what it waits for while an earlier step shows that."""
+    """Return the steps with the blocked decision step's note cleared, if an earlier step already shows
+    what blocks it.
+    """
     first = blocking_step(steps)
     return [
         replace(step, note="") if step.code == StepCode.DECIDE and not step.button and step is not first else step
@@ -57,7 +62,7 @@ def _without_early_reasons(steps: list[Step]) -> list[Step]:
 
 
 def steps_after_notice(case: DisclosureRequest, may: Collection[str], today: date) -> list[Step]:
-    """Return only the steps that carry its decisions out, for a list of many requests."""
+    """Return only the steps that carry out the request's decisions, for lists of many requests."""
     progress = RequestProgress(case, may, today, compares=False)
     steps = [
         *redaction.copies(progress),

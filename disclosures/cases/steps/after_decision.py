@@ -1,4 +1,4 @@
-"""The steps after a decision, up to the erasure."""
+"""A request's steps after its decision, up to its erasure."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -28,7 +28,10 @@ _GONE = (Status.SENT, Status.REPLACED)
 
 
 def notices(progress: RequestProgress) -> Iterator[Step]:
-    """The letters of each decision: to the body that takes the case over, to the requester, to who objected."""
+    """Yield the steps for each decision's letters: to a body that takes over the request, the requester, and objectors.
+
+    Also yields a step to cancel each unsent letter that may not be sent any more.
+    """
     decisions = [row for row in progress.outcomes if row.kind not in ENDINGS]
     if not decisions and progress.is_open:
         yield Step("決定の通知", code=StepCode.NOTICE)
@@ -68,7 +71,10 @@ def _notices_of(progress: RequestProgress, outcome: Outcome, *, is_one_of_severa
 
 
 def recipients(progress: RequestProgress) -> Iterator[Step]:
-    """The 実施 of what a decision or a ruling grants, and then 提供先への通知 of what was corrected."""
+    """Yield the steps for carrying out a granted correction or suspension, then for notifying the data's recipients.
+
+    Recipients are notified (提供先への通知) only of a correction.
+    """
     case, title = progress.case, "提供先への通知"
     remedies = remedies_of(case) if progress.has_outcome_or_appeal else []
     yield from (_remedy(progress, one) for one in remedies if one.is_owed or one.holder.remedied_on)
@@ -120,7 +126,10 @@ def _remedy(progress: RequestProgress, remedy: Remedy) -> Step:
 
 
 def closing(progress: RequestProgress, *, is_next: bool) -> Iterator[Step]:
-    """終了, and after the retention period the erasure. What bars it is said only where no earlier step does."""
+    """Yield the step for closing the request (終了), and for erasing it after the retention period.
+
+    What blocks the closing is listed only if `is_next`, that is, if no earlier step shows it.
+    """
     case = progress.case
     if case.closed_on is not None:
         yield Step("終了", done=True, note=day_text(case.closed_on))

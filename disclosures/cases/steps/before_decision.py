@@ -1,4 +1,4 @@
-"""The steps up to the decision."""
+"""A request's steps from its receipt up to its decision."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -38,7 +38,8 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import present_stage
 from nerima_core.web.steps import Button, Step, StepLink
 
-# Where an unsent act gets a new period, or the day on which a letter that was written elsewhere left.
+# For each kind of letter, the URL name of the form that sets a new period for an unsent notice, or records the sending
+# date of a letter written outside this system.
 _SENDING_ROUTES = {
     LetterKind.CORRECTION: "reschedule_correction",
     LetterKind.THIRD_PARTY: "reschedule_hearing",
@@ -48,7 +49,7 @@ _SENDING_ROUTES = {
 
 
 def receipt(progress: RequestProgress) -> Iterator[Step]:
-    """受付, and the proof of the person where it is still missing."""
+    """Yield the receipt step (受付), and a step for proof of identity if that is still missing."""
     case = progress.case
     note = f"{day_text(case.received_on)}　{case.get_intake_display()}"
     note += f"　{case.transferred_from}から移送" if case.transferred_on else ""
@@ -57,7 +58,7 @@ def receipt(progress: RequestProgress) -> Iterator[Step]:
         is_asked_for = any(not row.corrected_on for row in progress.rows("corrections"))
         yield Step(
             "本人確認",
-            # The 補正 that asks for the papers comes first.
+            # A correction request (補正) for the missing documents comes first.
             optional=is_asked_for,
             note=f"{'、'.join(missing)}を確認する書類が必要です。",
             links=[] if is_asked_for else progress.links("補正を求める", "ask_request_correction"),
@@ -66,7 +67,7 @@ def receipt(progress: RequestProgress) -> Iterator[Step]:
 
 
 def corrections(progress: RequestProgress) -> Iterator[Step]:
-    """補正: its letter, and its completion."""
+    """Yield the steps of each request for correction (補正): sending its letter, and receiving the correction."""
     for row in progress.rows("corrections"):
         is_awaited = progress.is_open and row.corrected_on is None
         if renewals_of(row) and not row.is_notice_unsent:
@@ -104,12 +105,12 @@ def _renewal(progress: RequestProgress, row: RequestCorrection) -> Iterator[Step
 
 
 def search(progress: RequestProgress) -> Iterator[Step]:
-    """所管課への照会, and the documents that it finds."""
+    """Yield the steps for referring the request to departments (所管課への照会) and for identifying the documents."""
     case = progress.case
     referrals = progress.rows("referrals")
     documents = progress.rows("documents")
     count = len(documents)
-    after_ruling = awaited_referrals(case)  # these have a step among those of the appeal
+    after_ruling = awaited_referrals(case)  # these are shown among the appeal's steps
     awaited = [row for row in referrals if row.answered_on is None and row not in after_ruling]
     title = "所管課への照会"
     if not referrals:
@@ -140,7 +141,10 @@ def search(progress: RequestProgress) -> Iterator[Step]:
 
 
 def awaiting_answers(progress: RequestProgress, step: Step, awaited: list[Referral]) -> Step:
-    """Return the step as a wait for these departments, or with a button for an officer who enters their answers."""
+    """Return the step marked as waiting for the answers to the `awaited` referrals.
+
+    In a municipality with a single officer, it gets a button for entering the answer instead.
+    """
     if "answer_referral" in progress.may and municipality.last_read().has_one_officer:
         button = Button("回答を入力", reverse("answer_referral", args=[awaited[0].pk]))
         return replace(step, note=f"{awaited[0].department.name}に確認した内容を入力します。", button=button)
@@ -153,7 +157,7 @@ def awaiting_answers(progress: RequestProgress, step: Step, awaited: list[Referr
 
 
 def answering(referrals: list[Referral], may_answer: bool) -> list[Step]:
-    """What a department sees: its own referrals."""
+    """Return the steps that a department sees: one for answering each of its referrals."""
     return [
         Step(
             f"照会への回答（{row.department.name}）",
@@ -168,7 +172,9 @@ def answering(referrals: list[Referral], may_answer: bool) -> list[Step]:
 
 
 def third_parties(progress: RequestProgress) -> Iterator[Step]:
-    """第三者への意見照会: the letter to each, and their 意見書."""
+    """Yield the steps for hearing each third party (第三者への意見照会): sending the letter, and receiving their
+    opinion.
+    """
     for number, row in enumerate(progress.rows("third_parties"), 1):
         is_awaited = progress.is_open and row.answered_on is None and progress.today <= row.due_on
         title, is_owed = f"第三者{number}への意見照会", progress.is_open if row.is_notice_unsent else is_awaited
@@ -192,11 +198,15 @@ def third_parties(progress: RequestProgress) -> Iterator[Step]:
 
 
 def longer_term(progress: RequestProgress) -> Iterator[Step]:
-    """The written notice of an extension or of 期限の特例. Once a decision is told, it no longer leads the work."""
+    """Yield the steps for the written notice of an extension, or of the special deadline for mass requests
+    (期限の特例).
+
+    They become optional once a decision has been notified.
+    """
     case = progress.case
     is_owed = case.status in (RequestStatus.OPEN, RequestStatus.DECIDED) and case.lapsed_on is None
     is_returned = any(one.kind in TERMS and one.stage == UNDELIVERED for one in progress.letters)
-    is_late = progress.today > (case.due_on or date.max) and not is_returned  # its first posting was in time
+    is_late = progress.today > (case.due_on or date.max) and not is_returned  # a returned notice was posted in time
     is_overtaken = any(row.notified_on for row in progress.outcomes)
     for title, kind, day in (
         (
@@ -215,7 +225,10 @@ def longer_term(progress: RequestProgress) -> Iterator[Step]:
 
 
 def decision(progress: RequestProgress) -> Iterator[Step]:
-    """What was decided or withdrawn, and the decision on the rest, whose deadline stands in the page's heading."""
+    """Yield a finished step for each decision or withdrawal, then the step for deciding what remains.
+
+    That step has no due date, because the page's heading shows the deadline.
+    """
     case = progress.case
     for row in progress.outcomes:
         title = words_of(row) if row.kind in ENDINGS else f"決定（{words_of(row)}）"
@@ -234,11 +247,11 @@ def decision(progress: RequestProgress) -> Iterator[Step]:
     if draft:
         step = _drafted(progress, step, draft)
     is_untold = any(row.notified_on is None and row.kind != OutcomeKind.WITHDRAWN for row in progress.outcomes)
-    yield replace(step, optional=is_untold)  # the notice of the first part comes first
+    yield replace(step, optional=is_untold)  # notify the first part before deciding the rest
 
 
 def _drafted(progress: RequestProgress, step: Step, draft: Outcome) -> Step:
-    """The decision's step until its 決裁."""
+    """Return the decision step adapted to a draft decision that has not been approved (決裁) yet."""
     letter = letter_of(draft)
     step = replace(step, title=f"{step.title}（{words_of(draft)}の案）", paper=letter)
     stage = present_stage(letter.stage, letter.dispatch_key if progress.compares else None) if letter else ""
@@ -261,7 +274,11 @@ def _letters(
     is_awaited: bool,
     **rows: RequestCorrection | ThirdParty,
 ) -> Iterator[Step]:
-    """The letter of an act (disclosures.deadlines.notice_dates); it is left out once it is too late to send."""
+    """Yield the steps for the letters of a correction request, third-party hearing or longer deadline.
+
+    An unfinished step is omitted unless `is_awaited`, since it is then too late to send. See
+    disclosures.deadlines.notice_dates.
+    """
     paper = "照会書" if kind == LetterKind.THIRD_PARTY else "通知書"
     note, links = f"{day_text(day)}付け。別の方法で通知済みのときは不要です。", []
     is_unsent = next(iter(rows.values()), progress.case).is_notice_unsent

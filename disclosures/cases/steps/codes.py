@@ -1,10 +1,13 @@
-"""The codes of those steps of a request that the desk and the tasks tell apart."""
+"""Codes for the steps of a request that the case page and the tasks must distinguish."""
 
 from enum import StrEnum
 
 
 class StepCode(StrEnum):
-    """`Step.code`. The steps that an open point stands for have its code (disclosures.cases.open_points)."""
+    """The values of `Step.code` for a request's steps.
+
+    A step that corresponds to an open point (disclosures.cases.open_points) has that point's code.
+    """
 
     RECEIPT = "receipt"
     REFER = "refer"
@@ -19,5 +22,5 @@ class StepCode(StrEnum):
     EXECUTE = "execute"
     SEND = "send"
     REFUND = "refund"
-    APPEAL = "appeal"  # each step of an appeal
+    APPEAL = "appeal"  # shared by all steps of an appeal
     CLOSE = "done"

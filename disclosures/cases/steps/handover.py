@@ -1,4 +1,4 @@
-"""These steps lead from the notice of a disclosure to its handing over, and settle its cost."""
+"""A request's steps from the notice of a disclosure to the handover, including the payment of its cost."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -40,7 +40,7 @@ _OBJECTION = RequestWait(
 
 
 def execution(progress: RequestProgress) -> Iterator[Step]:
-    """Yield a step for each handover before any ruling, and for each decision that is yet to be carried out."""
+    """Yield a step for each handover made before any ruling, and for each original decision still to be carried out."""
     case = progress.case
     if case.kind != RequestKind.DISCLOSURE:
         return
@@ -57,7 +57,7 @@ def execution(progress: RequestProgress) -> Iterator[Step]:
 
 
 def _may_disclose(progress: RequestProgress) -> bool:
-    """Return whether the decision that is to come may show something."""
+    """Return whether the request's upcoming decision may disclose something."""
     if not progress.is_open:
         return False
     draft = draft_of(progress.case)
@@ -78,7 +78,10 @@ def _delivered(progress: RequestProgress) -> list[Execution]:
 
 
 def _rulings_before(progress: RequestProgress, row: Execution) -> list[Appeal]:
-    """A handover on the very day of the filing counts as made before the appeal."""
+    """Return the appeals that were ruled on by the day of this handover.
+
+    A handover on the day of an appeal's filing counts as made before that appeal.
+    """
     appeals = [appeal for appeal in progress.appeals if appeal.outcome_id in (None, row.outcome_id)]
     ruled = [appeal for appeal in appeals if appeal.ruled_on and appeal.ruled_on <= row.executed_on]
     return [appeal for appeal in ruled if appeal.filed_on < row.executed_on]
@@ -89,7 +92,10 @@ def _finished(title: str, row: Execution) -> Step:
 
 
 def with_copies_in_sending(steps: list[Step]) -> list[Step]:
-    """Offer the originals within the handing over. Copies that are made on paper need no step of their own."""
+    """Return the steps with the step for attaching originals merged, as links, into the handover step.
+
+    Copies that are made on paper need no step of their own.
+    """
     present = next((step for step in steps if step.code in (StepCode.SEND, StepCode.EXECUTE) and step.button), None)
     copies = next((step for step in steps if step.code == StepCode.ORIGINALS), None)
     steps = [step for step in steps if step is not copies]
@@ -119,7 +125,8 @@ def _step(progress: RequestProgress, title: str, plan: Plan) -> Step:
         links = progress.links("方法や日の申出があった", "record_application", plan.outcome.pk)
         links += progress.links("費用が届いた", "record_payment", plan.outcome.pk)
         return replace(step, note=why, links=links)
-    is_appealed = any(appeal.ruled_on is None for appeal in progress.appeals)  # which leads, and bars the closing
+    # an open appeal comes first and blocks closing
+    is_appealed = any(appeal.ruled_on is None for appeal in progress.appeals)
     if is_contested(plan.outcome):
         step = replace(step, optional=True, note=CONTESTED)
     else:
@@ -152,7 +159,7 @@ def _posting(progress: RequestProgress, plan: Plan, step: Step, other_events: li
 
 
 def _payment_wait(progress: RequestProgress, plan: Plan, wait: RequestWait) -> RequestWait:
-    """A requester who does not know the cost cannot pay, so until then it is the office's turn."""
+    """Return the pending event for a payment, turned into the office's task if the requester was not told the cost."""
     slip = progress.links("費用のお知らせを印刷", "print_cost_notice", plan.outcome.pk) if plan.unpaid else []
     if plan.is_cost_told is not False:
         return replace(wait, events=[*slip, *wait.events])
@@ -174,7 +181,7 @@ def _receipt(progress: RequestProgress, plan: Plan) -> list[StepLink]:
 
 def _objection_wait(progress: RequestProgress, plan: Plan) -> RequestWait | None:
     first_day = earliest(plan.outcome)
-    # Only time may be lacking: a notice that is owed, or a stay, would still bar it afterwards.
+    # Show a wait only if time alone is missing. An outstanding notice or a stay would still block the disclosure later.
     if first_day is None or why_not_executable(plan.outcome, max(first_day, progress.today) + REVIEW_AFTER):
         return None
     events = progress.links("方法や日の申出があった", "record_application", plan.outcome.pk)
@@ -183,12 +190,12 @@ def _objection_wait(progress: RequestProgress, plan: Plan) -> RequestWait | None
 
 
 def _events(progress: RequestProgress, plan: Plan) -> list[StepLink]:
-    """Return what can happen next, the expected event first."""
+    """Return links for recording what can happen next in the handover, the expected event first."""
     key = plan.outcome.pk
     applied = progress.links("方法や日の申出があった", "record_application", key)
     paid = progress.links("費用が届いた", "record_payment", key)
     came = progress.links("請求者が来庁した", "execute_disclosure", key)
-    if plan.method not in AT_THE_COUNTER:  # without an agreed method, the form asks for it
+    if plan.method not in AT_THE_COUNTER:  # without an agreed method, the form prompts for it
         came = _with_query(came, f"method={Method.COPY if plan.method or plan.returned else ''}")
     match plan.stage:
         case Stage.SENDING:
@@ -212,7 +219,7 @@ def _subject(plan: Plan) -> str:
 
 
 def _facts(progress: RequestProgress, plan: Plan) -> list[tuple[str, str]]:
-    if not progress.compares:  # a list shows none of them
+    if not progress.compares:  # lists do not show these details
         return []
     facts = [("対象", _subject(plan))] if len(progress.plans) > 1 else []
     if (posting := plan.returned) and posting.returned_on:
@@ -249,7 +256,7 @@ def _cost_text(plan: Plan) -> str:
 
 
 def fees(progress: RequestProgress) -> Iterator[Step]:
-    """Yield what is still to be paid for the request and for copies, and what was paid too much."""
+    """Yield the steps for collecting the unpaid request fee and copy costs, and for refunding an overpayment."""
     case = progress.case
     if case.fee_owed:
         facts = [("手数料", f"{case.fee_owed:,}円　未納")]
@@ -274,7 +281,7 @@ def fees(progress: RequestProgress) -> Iterator[Step]:
 
 
 def _refund(progress: RequestProgress, account: Account) -> Iterator[Step]:
-    """Money is left over only once no decision and no execution is to come."""
+    """Yield the step for refunding the account's surplus, but only once no further decision or handover is expected."""
     is_awaited = any(plan.account.key == account.key for plan in progress.plans)
     if is_awaited or progress.is_open or not (first_told_on(account.outcome) or progress.case.lapsed_on):
         return

@@ -1,4 +1,7 @@
-"""A request's waits give the desk its heading, the page its state and the home its line."""
+"""The events that a request is waiting for.
+
+They supply the case page's heading and status, and the home page's task.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -10,9 +13,10 @@ from nerima_core.web.steps import PendingEvent, Step, blocking_step, current_ste
 
 @dataclass(frozen=True, kw_only=True)
 class RequestWait(PendingEvent):
-    """`state` names it on a chip. `verb` is the office's task after `until`, or at once with `is_task`.
+    """An outside event that a request is waiting for.
 
-    `owed_since` is the target day of such a task.
+    `state` is its status label. `verb` is the office's task once `until` has passed, or at once if `is_task`.
+    `owed_since` is the target day of such an immediate task.
     """
 
     state: str
@@ -30,7 +34,10 @@ def present_wait(steps: Sequence[Step]) -> RequestWait | None:
 
 
 def with_work_first(steps: list[Step], today: date) -> list[Step]:
-    """Keep a wait from leading while the office has something to do. A 照会 and the closing can wait with it."""
+    """Return the steps with the waiting ones marked optional, if the office has other work to do on the request.
+
+    A referral (照会) and the closing do not count as such work.
+    """
     others = [
         step for step in steps if not _is_quiet(step, today) and step.code not in (StepCode.REFER, StepCode.CLOSE)
     ]

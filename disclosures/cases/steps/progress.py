@@ -1,4 +1,4 @@
-"""The rows of one request, each read once, and the buttons and links that the reader may use."""
+"""The shared context for building a request's steps: its rows, loaded once, and the buttons that the user may use."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -22,19 +22,23 @@ from nerima_core.dispatches.steps import UNDER_WAY, paper_step
 from nerima_core.organization.municipality import organ_name
 from nerima_core.web.steps import Button, Step, StepLink
 
-TO_EDITOR = "edit"  # as `?then=`: the new draft opens at the desk
+TO_EDITOR = "edit"  # `?then=` value that opens the new draft on the case page
 
 
 def day_text(day: date) -> str:
-    """A day in a step's note."""
+    """Format a date with its weekday, for a step's note."""
     return format_date(day, "weekday")
 
 
 class RequestProgress:
-    """How far a request has come."""
+    """A request's rows and the user's allowed actions, with helpers for building its steps, buttons and links."""
 
     def __init__(self, case: DisclosureRequest, may: Collection[str], today: date, compares: bool = True) -> None:
-        """`compares`: submitted drafts with the present facts, which takes queries that a list cannot afford."""
+        """Load the request's rows. `may` has the actions that the user is allowed.
+
+        `compares` enables checks whose queries are too costly for a list, such as comparing submitted drafts with the
+        current facts.
+        """
         self.case, self.may, self.today, self.compares = case, may, today, compares
         self.is_open = case.status == RequestStatus.OPEN
         self.is_closed = case.status == RequestStatus.CLOSED
@@ -42,17 +46,17 @@ class RequestProgress:
         self.letters: list[Letter] = [
             one for one in prefetches.every(case, "letters") if one.stage not in (Status.DROPPED, Status.CANCELLED)
         ]
-        # Until then nothing can be disclosed, paid for or corrected, and no query needs to ask.
+        # Without either, nothing can be disclosed, paid for or corrected, so those queries are skipped.
         self.has_outcome_or_appeal = bool(self.outcomes or self.appeals)
         self._subjects = course_subjects(case)
 
     def rows(self, name: str) -> list[Any]:
-        """Those of a relation that are not revoked."""
+        """Return the request's rows in the relation `name`, without removed rows and draft decisions."""
         return prefetches.standing(self.case, name)
 
     @cached_property
     def awaited(self) -> list[AwaitedExecution]:
-        """The disclosures that were notified and not carried out."""
+        """The request's disclosures that were notified but have not been carried out."""
         return awaited_executions(self.case) if self.has_outcome_or_appeal else []
 
     @cached_property
@@ -60,19 +64,19 @@ class RequestProgress:
         return [] if self.is_closed else plans_of(self.case, self.awaited, self.today)
 
     def button(self, label: str, action: str, *rows: int) -> Button | None:
-        """None for a reader who may not."""
+        """Return a button for the action's URL, or None if the user is not allowed the action."""
         return Button(label, self._url(action, *rows)) if action in self.may else None
 
     def links(self, label: str, action: str, *rows: int) -> list[StepLink]:
-        """One link, or none for a reader who may not."""
+        """Return a list with one link to the action's URL, or [] if the user is not allowed the action."""
         return [StepLink(label, self._url(action, *rows))] if action in self.may else []
 
     def subjects(self, kind: LetterKind, **rows: object) -> list[Subject]:
-        """The letters of a kind that can be written about these rows: one for each 実施機関."""
+        """Return the subjects of the letters of `kind` that can be written about `rows`, one per organ (実施機関)."""
         return [one for one in self._subjects if one.kind == kind and rows.items() <= one.rows.items()]
 
     def letter(self, subject: Subject, status: PaperStatus) -> Letter | None:
-        """The latest letter about `subject` in that state."""
+        """Return the latest letter about `subject` that has `status`, or None."""
         return next(reversed(self._letters(subject, status)), None)
 
     def _letters(self, subject: Subject, status: PaperStatus) -> list[Letter]:
@@ -94,12 +98,15 @@ class RequestProgress:
         note: str = "",
         links: Sequence[StepLink] = (),
     ) -> Step:
-        """Done once the letter is sent or `told_on` is registered. `paper_day`: the day that it must bear."""
+        """Return the step for drafting, issuing and sending the letter about `subject`.
+
+        It is done once the letter is sent or `told_on` is given. `paper_day` is the date that the letter must have.
+        """
         title = f"{title}（{organ_name(subject.organ)}）" if subject.is_one_of_several else title
         issued = self._letters(subject, PaperStatus.ISSUED)
-        if subject.kind in ACTS:  # whose day follows the sending
+        if subject.kind in ACTS:  # their date is updated on sending
             issued = [one for one in issued if not is_of_earlier_term(self.case, one)]
-        elif not any(one.paper_day >= (paper_day or date.min) for one in issued):  # an approval moves its date on
+        elif not any(one.paper_day >= (paper_day or date.min) for one in issued):  # an approval may postdate it
             issued = []
         if sent := [one.sent_on for one in issued if one.sent_on]:
             shown = self.links(f"{paper}を表示", "view_letter", issued[-1].pk)

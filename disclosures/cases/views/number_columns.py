@@ -10,7 +10,10 @@ _SERIALS = 100_000
 
 
 def number_options(path: str = "") -> dict[str, Any]:
-    """For `Column`: found by its text, and sorted by year and serial. `path` leads from the row to its request."""
+    """Return `Column` options for a request's number, which is searched as text and sorted by fiscal year and serial.
+
+    `path` is the lookup from the list's row to its request.
+    """
     prefix = f"{path}__" if path else ""
     order = F(f"{prefix}fiscal_year") * float(_SERIALS) + F(f"{prefix}serial")  # a float: a smallint would overflow
     return {"plain": f"{path}.number".lstrip("."), "kind": ColumnKind.TEXT, "order": order}

@@ -1,4 +1,7 @@
-"""The day of an act follows its notice (disclosures.deadlines.notice_dates)."""
+"""Services that keep the date of a correction request, hearing or longer deadline in step with its notice.
+
+See disclosures.deadlines.notice_dates.
+"""
 
 from datetime import date
 
@@ -20,7 +23,8 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 
 Question = RequestCorrection | ThirdParty
-# Cancelling such a letter is final, and takes the longer term with it.
+# Errors for changing a deadline that was already notified. Cancelling such a letter is final, and revokes the longer
+# deadline too.
 _ALREADY_TOLD: dict[str, str] = {
     LetterKind.EXTENSION: "延長は通知済みのため、日数は変更できません。さらに日数が必要なときは、請求のページの"
     "「事情が変わったとき」から「期限の再延長」をします。通知書の誤記は、その書類の訂正で改めます。",
@@ -30,7 +34,10 @@ _ALREADY_TOLD: dict[str, str] = {
 
 
 def set_left_on(letter: Letter, day: date | None, actor: Actor) -> None:
-    """What `letter` tells counts from `day`, or no longer; its request is locked. Raises WrongTerm, ValidationError."""
+    """Record that what the letter announces takes effect on `day`, and recalculate the deadline. None marks it unsent.
+
+    The request must be locked. Raises WrongTerm or ValidationError.
+    """
     case, action = letter.case, "record_sending"
     if row := letter.correction or letter.third_party:
         write(row, actor, action, {"asked_on": day or row.asked_on, "is_notice_unsent": day is None}, {})
@@ -48,10 +55,11 @@ def set_left_on(letter: Letter, day: date | None, actor: Actor) -> None:
 def reschedule_notice(
     row: Question, *, action: str, asked_on: date, due_on: date | None, sends_later: bool, on: date, actor: Actor
 ) -> Question:
-    """A new period for an unsent 補正 or 意見照会, or the day on which a letter that was written elsewhere left.
+    """Set a new period for an unsent correction request (補正) or hearing (意見照会), or record that it was sent by
+    other means.
 
-    A 補正 that was sent and not answered is asked for again.
-    Raises DomainError, WrongDay, WrongTerm, ValidationError.
+    A correction request that was sent but not answered is renewed.
+    Raises DomainError, WrongDay, WrongTerm or ValidationError.
     """
     row = locked_row(row, actor, action)
     if not (row.is_notice_unsent or is_renewable(row)):
@@ -74,7 +82,10 @@ def reschedule_notice(
 def _renew(
     row: RequestCorrection, day: date, due_on: date | None, actor: Actor, action: str, *, sends_later: bool
 ) -> None:
-    """The row keeps its first day, so a note keeps the day of the renewal and the earlier period."""
+    """Renew an unanswered correction request with a new deadline.
+
+    The row keeps its original date, so a case note records the renewal's date and the previous deadline.
+    """
     if day < row.asked_on:
         raise ValidationError({"asked_on": f"補正を求めた日（{format_date(row.asked_on)}）以後の日にしてください。"})
     if due_on is None or not _may_replace_period(row, due_on):
@@ -95,7 +106,11 @@ def _renew(
 
 
 def _may_replace_period(row: RequestCorrection, due_on: date) -> bool:
-    """A period that the requester was told can only grow. One that is not told yet can still be corrected."""
+    """Return whether the correction's deadline may be set to `due_on`.
+
+    A deadline that the requester was told can only be extended. A renewed one that is not notified yet can be
+    corrected.
+    """
     if row.due_on is None or due_on > row.due_on:
         return True
     renewals = sum(renewals_of(stored) for stored in prefetches.standing(row.case, "corrections") if stored == row)
@@ -106,7 +121,10 @@ def _may_replace_period(row: RequestCorrection, due_on: date) -> bool:
 
 
 def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool, *, is_new_end: bool) -> None:
-    """Put the day of an extension or a notice of 84条 into the locked request, unsaved. Raises DomainError."""
+    """Set the date of an extension or mass notice (84条) on the locked request, without saving.
+
+    Raises DomainError if a letter that was already issued would contradict the change.
+    """
     has_left, since = left_on(case, TERMS[kind]) is not None, case.term_entered_on or day
     setattr(case, TERMS[kind], day)
     case.is_notice_unsent = sends_later
@@ -119,7 +137,10 @@ def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool,
 
 
 def require_unissued(letters: QuerySet[Letter]) -> None:
-    """Raise DomainError where one of them would pass for the notice of what it does not say."""
+    """Raise DomainError if any of the letters is issued and in force.
+
+    Such a letter would be taken for the notice of a change that it does not mention.
+    """
     if any(letter.stage in IN_FORCE for letter in letters):
         raise DomainError(
             "発出済みの通知書があります。その内容で送付できないときに限り、先に書類の取消しをしてください。"

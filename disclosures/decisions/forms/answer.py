@@ -1,4 +1,6 @@
-"""照会への回答: each document with its sheets, its purpose, its originals and its own withheld parts."""
+"""The form for answering a referral (照会への回答), with each document's page counts, purpose, originals and withheld
+parts.
+"""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -32,12 +34,13 @@ from nerima_core.printing.prose.placeholders import TO_FILL
 from nerima_core.web.forms import TwoColumnForm, textarea_field
 
 DRAFT_BUTTON = "draft"
-_SPARE_ROWS = 4  # that 「…を追加」 can give without a script; 一時保存 offers more
+_SPARE_ROWS = 4  # rows that 「…を追加」 adds without JavaScript; saving a draft adds more
 _DOCUMENT_FIELD = re.compile(r"document-([1-9][0-9]{0,2})-(?:part-([1-9][0-9]{0,2})-)?[a-z_]+")
 _CHOOSE = ("", "選択してください")
 _TYPED_PURPOSE = "other"
 _UNKNOWN_PURPOSE = "unknown"
-# A document is meant once one of these is filled in. A choice alone cannot be taken back, so it means nothing.
+# A document row counts as used once one of these is filled in. A choice alone does not count, because a radio button
+# cannot be cleared.
 _ENTRIES = ("title", "pages", "colour_pages", "discs", "purpose_text", "originals", "kept")
 
 
@@ -46,7 +49,10 @@ class FilesInput(forms.FileInput):
 
 
 class OriginalsField(forms.FileField):
-    """Cleans to the examined uploads of the form's document `number`."""
+    """A multiple file field for the originals of the form's document `number`.
+
+    It cleans to a list of checked Uploads.
+    """
 
     def __init__(self, number: int) -> None:
         self.number = number
@@ -70,7 +76,7 @@ class OriginalsField(forms.FileField):
 
 @dataclass(frozen=True)
 class FieldRow:
-    """The fields of a document or of a withheld part, by their names without `prefix`."""
+    """The bound fields of one document or withheld part in the answer form, keyed by their names without `prefix`."""
 
     prefix: str
     fields: dict[str, BoundField]
@@ -79,14 +85,21 @@ class FieldRow:
 
 @dataclass(frozen=True)
 class DocumentRow(FieldRow):
-    """`attached` names the originals that came with an earlier answer."""
+    """A document's fields and withheld parts in the answer form.
+
+    `attached` names the originals sent with an earlier answer.
+    """
 
     parts: list[FieldRow]
     attached: list[str]
 
 
 class AnswerForm(TwoColumnForm):
-    """The fields have names such as document-1-title and document-1-part-2-reason. 一時保存 requires none."""
+    """The form on which a department answers a referral.
+
+    Its fields have names such as document-1-title and document-1-part-2-reason. Saving a draft (一時保存) requires none
+    of them.
+    """
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
     absent_reason = textarea_field(
@@ -123,12 +136,15 @@ class AnswerForm(TwoColumnForm):
 
     @classmethod
     def of(cls, referral: Referral) -> dict[str, object]:
-        """Return the draft, or after a return the last answer, of which 保有の有無 is asked anew."""
+        """Return the form's initial values from the saved draft, or from the last answer if the office returned it.
+
+        In the latter case the department must say again whether it holds the data.
+        """
         values: dict[str, object] = dict(answer_draft_of(referral).typed or _last_answer(referral))
         return values | {"lock": referral.lock}
 
     def _row_numbers(self) -> dict[int, list[int]]:
-        """Return the parts' numbers by document: those that hold something, and spare ones behind them."""
+        """Return a dict from document number to part numbers, with the rows in use followed by spare rows."""
         values = self.data if self.is_bound else self.initial
         names = [name for name in values if values.get(name)] + list(self.files)
         used: dict[int, set[int]] = {file.number: set() for file in self.kept_files}
@@ -162,7 +178,10 @@ class AnswerForm(TwoColumnForm):
             self._add_part(_prefix(number, part))
 
     def _add(self, name: str, field: forms.Field, note: str = "") -> None:
-        """A required field is shown as such, but `clean` asks for it only in the rows that are used."""
+        """Add a field that is optional for Django but, if it was required, is still marked as such.
+
+        `clean` requires it only in the rows that are used.
+        """
         if field.required:
             self.needed |= {name}
         field.required = False
@@ -203,7 +222,7 @@ class AnswerForm(TwoColumnForm):
         field.initial = [file.pk for file in files]
 
     def show_kept(self, added: Sequence[KeptFile]) -> None:
-        """Show the uploads of this refused form as attached, now that they are stored."""
+        """Show the uploads of this invalid form as attached files, after they have been stored."""
         self.kept_files = [*self.kept_files, *added]
         data = cast(QueryDict, self.data).copy()
         for file in added:
@@ -231,7 +250,10 @@ class AnswerForm(TwoColumnForm):
         return rows
 
     def clean(self) -> dict[str, Any]:
-        """Add `found`, the documents by their numbers."""
+        """Validate the used document rows, and add them to the cleaned data as `found`, keyed by number.
+
+        Skipped for a draft.
+        """
         given = self.cleaned_data
         if self.is_draft or "is_held" in self.errors:
             return given
@@ -337,16 +359,17 @@ class AnswerForm(TwoColumnForm):
 
     @property
     def uploads(self) -> list[Upload]:
-        """Return the files that were sent and are acceptable, also where another field was refused."""
+        """The uploaded files that passed their checks, even if another field is invalid."""
         return self._cleaned_lists("originals")
 
     def arguments(self) -> dict[str, Any]:
-        """Return the arguments of `save_answer_draft` for 一時保存, and else those of `answer_with_originals`."""
+        """Return the arguments for `save_answer_draft` when saving a draft, or else for `answer_with_originals`."""
         given = self.cleaned_data
         shared = {"kept": self._cleaned_lists("kept"), "uploads": self.uploads, "lock": given["lock"]}
         if self.is_draft:
             typed = {name: value for name, value in given.items() if isinstance(value, str) and value}
-            return shared | {"typed": typed | {"opinion": given["opinion"]}}  # so that an emptied form is a draft too
+            # never empty, so a cleared form is a draft too
+            return shared | {"typed": typed | {"opinion": given["opinion"]}}
         opinion = "\n".join(filter(None, [given["absent_reason"], given["opinion"]]))
         return shared | {"is_held": given["is_held"] == "yes", "found": given["found"], "opinion": opinion}
 

@@ -1,4 +1,4 @@
-"""The boxes with which the deciding officer confirms the documents' titles."""
+"""The checkboxes with which the deciding officer confirms that document titles reveal no withheld information."""
 
 from collections.abc import Iterable
 
@@ -14,7 +14,7 @@ _MOST_NAMES = 10
 
 
 class CheckedTitlesField(forms.MultipleChoiceField):
-    """The service says which titles need a tick."""
+    """A checkbox for confirming each document title. The service, not this field, enforces which must be checked."""
 
     def __init__(self) -> None:
         super().__init__(
@@ -28,7 +28,9 @@ class CheckedTitlesField(forms.MultipleChoiceField):
         self.choices = [(title_key(document), _label(document)) for document in documents]
 
     def valid_value(self, value: str) -> bool:
-        """The tick of a title that has been retyped is no error. It just confirms nothing."""
+        """Accept any value. A check for a title that has since been edited is not an error; it just
+        confirms nothing.
+        """
         return True
 
 

@@ -1,4 +1,6 @@
-"""The choice of 条文・文例 for a withheld part, which the department's answer and the office's forms share."""
+"""The choice of a legal ground or standard phrase (条文・文例) for a withheld part, shared by department and office
+forms.
+"""
 
 from dataclasses import dataclass
 
@@ -16,7 +18,10 @@ from nerima_core.printing.prose.placeholders import TO_FILL
 
 @dataclass(frozen=True)
 class PhraseHint:
-    """A phrase's `sentence`, and the `facts` that it asks to be followed by. Its choice reveals it by `number`."""
+    """A hint for a standard phrase: its `sentence`, and the `facts` that the user should add after it.
+
+    `number` ties the hint to the choice that reveals it.
+    """
 
     key: str
     number: int
@@ -26,7 +31,7 @@ class PhraseHint:
 
 
 class GroundChoices:
-    """The grounds and phrases of one request, by the values that a form posts for them."""
+    """The legal grounds and standard phrases available to one request, keyed by their form values."""
 
     def __init__(self, case: DisclosureRequest) -> None:
         self.case = case
@@ -36,7 +41,7 @@ class GroundChoices:
 
     @property
     def labels(self) -> dict[str, str]:
-        """Return each ground, and behind it its phrases."""
+        """A dict from form value to label, listing each ground followed by its standard phrases."""
         labels = {}
         for key, ground in self.grounds.items():
             labels[key] = str(ground)
@@ -46,7 +51,10 @@ class GroundChoices:
         return labels
 
     def hints(self) -> list[PhraseHint]:
-        """Return a hint for each phrase. Those beyond the stylesheet's numbers are revealed together."""
+        """Return a hint for each standard phrase.
+
+        Hints beyond the number that the stylesheet supports are revealed together.
+        """
         hints = []
         for number, (key, phrase) in enumerate(self.phrases.items(), start=1):
             *lines, last = worded(phrase_for(self.case, phrase.text), "")
@@ -60,7 +68,10 @@ class GroundChoices:
         return hints
 
     def held(self, part: str, chosen: str, reason: str) -> Held:
-        """A phrase brings its ground, and its words unless they were typed too. Raises ValidationError."""
+        """Build a withheld part from the form's values. Raises ValidationError if it has no reason.
+
+        A `chosen` phrase supplies its ground, and its text unless `reason` already contains it.
+        """
         phrase = self.phrases.get(chosen)
         ground = phrase.ground if phrase else self.grounds.get(chosen)
         if phrase and phrase_for(self.case, phrase.text) not in reason:

@@ -1,4 +1,6 @@
-"""A department's answer together with its originals, and the draft that holds both until then."""
+"""Services that save a department's answer to a referral with its originals, and the draft that stores
+both until then.
+"""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -21,7 +23,7 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 _ACTION = "answer_referral"
-DRAFTING = "save_answer_draft"  # or the trail would show an answer that was not given
+DRAFTING = "save_answer_draft"  # separate, or the audit trail would show an answer
 
 
 @transaction.atomic
@@ -34,7 +36,10 @@ def save_answer_draft(
     lock: int,
     actor: Actor,
 ) -> Referral:
-    """回答の一時保存. Of the draft's earlier files, those in `kept` stay. Raises AlreadyAnswered, StaleEdit."""
+    """Save a draft (一時保存) of the answer to a referral. Raises AlreadyAnswered or StaleEdit.
+
+    The draft's earlier files are discarded unless their primary keys are in `kept`.
+    """
     referral = _unanswered(referral, actor)
     referral.check_lock(lock)
     earlier = answer_draft_of(referral).files
@@ -47,7 +52,7 @@ def save_answer_draft(
 
 @transaction.atomic
 def keep_uploads(referral: Referral, *, uploads: Sequence[Upload], actor: Actor) -> list[KeptFile]:
-    """Add the files of a refused form to the draft, since a browser does not send them again."""
+    """Add the files of an invalid form to the draft answer, since a browser does not send them again."""
     referral = _unanswered(referral, actor)
     draft = answer_draft_of(referral)
     added = _store(referral, uploads, actor)
@@ -67,9 +72,10 @@ def answer_with_originals(
     on: date,
     actor: Actor,
 ) -> Referral:
-    """Answer, attach the draft's `kept` files and the `uploads`, and drop the draft: all of that or nothing.
+    """Answer the referral, attach the draft's `kept` files and the `uploads`, and delete the draft, in one transaction.
 
-    `found` has the documents by their numbers in the form. Raises as `answer_referral` does, and FileRefused.
+    `found` has the documents keyed by their numbers in the form.
+    Raises AlreadyAnswered, StaleEdit, DomainError, ValidationError or FileRefused.
     """
     rules.require_action(actor, _ACTION)
     # The files are examined before any lock is held.
@@ -115,7 +121,7 @@ def _discard(files: Sequence[KeptFile], actor: Actor) -> None:
 
 
 def _documents_by_number(referral: Referral, found: Mapping[int, Found]) -> dict[int, Document]:
-    """Return the row that was written for each of `found`. Rows of the same title were written in their order."""
+    """Return a dict from form number to the Document saved for it, matched by title and, for equal titles, by order."""
     rows = list(referral.documents.standing())
     documents = {}
     for number, document in found.items():

@@ -1,4 +1,7 @@
-"""決定案: until its 決裁 a decision is a draft, which ties no document and leaves its request open."""
+"""Services for a draft decision (決定案).
+
+Until its approval (決裁), it links no documents and its request stays open.
+"""
 
 from collections.abc import Iterable
 from dataclasses import fields
@@ -22,7 +25,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 
 _ACTION = "decide_request"
-_CHECKED = "checked_titles"  # in `draft_scope`; a draft of an earlier release lacks it
+_CHECKED = "checked_titles"  # a key in `draft_scope`; drafts of an earlier release lack it
 
 
 def compose_decision(
@@ -35,9 +38,10 @@ def compose_decision(
     on: date,
     decided_on: date | None = None,
 ) -> Outcome:
-    """The request's draft with these values, unsaved. Without `decided_on` it keeps the day on which it was begun.
+    """Return the request's draft decision with these values, validated but unsaved.
 
-    Raises as `decide_request`.
+    Without `decided_on` it keeps its date, at first the day on which it was begun.
+    Raises DomainError, WrongDay or ValidationError.
     """
     deciding.check_decision(case, kind, decided_on or on, scope, reason, particulars, on)
     draft = prefetches.copied(draft_of(case) or Outcome(is_draft=True, decided_on=on), case)
@@ -58,7 +62,10 @@ def compose_decision(
 
 @transaction.atomic
 def draft_decision(case: DisclosureRequest, *, on: date, actor: Actor, **values: object) -> Outcome:
-    """Save the request's one draft; `values` as for `compose_decision`. Raises as `decide_request`."""
+    """Create or update the request's single draft decision from `values`, the arguments of `compose_decision`.
+
+    Raises DomainError, WrongDay or ValidationError.
+    """
     case = locked(case, actor, _ACTION)
     draft = compose_decision(case, on=on, **values)  # type: ignore[arg-type]
     _require_checked_titles(draft, filter(draft.covers, undecided_rows(case)))
@@ -66,7 +73,7 @@ def draft_decision(case: DisclosureRequest, *, on: date, actor: Actor, **values:
 
 
 def why_undecidable(draft: Outcome, on: date) -> str:
-    """A sentence where the request has changed so that its draft could not be decided on that day; else empty."""
+    """Return a message if the request has changed so that the draft could not be finalized on the day `on`, else ""."""
     if draft.is_as_wished and (draft.case.wished_on or date.max) < on:
         return "請求者の希望する日を経過しました。"
     try:
@@ -79,14 +86,17 @@ def why_undecidable(draft: Outcome, on: date) -> str:
 
 
 def make_decision(draft: Outcome, day: date, on: date, actor: Actor, *, follows_approval: bool) -> Outcome:
-    """The draft of a locked request becomes its decision of `day`. Raises as `decide_request`."""
+    """Finalize the draft as the decision dated `day`. The request must be locked.
+
+    Raises DomainError, WrongDay or ValidationError.
+    """
     scope, documents = _scope_of(draft), _check(draft, day, on)
     values = {"is_draft": False, "draft_scope": {}, "decided_on": day, "follows_approval": follows_approval}
     return deciding.record(draft, values, scope, documents, draft.opened("reason"), on, actor, _ACTION)
 
 
 def is_changeable(outcome: Outcome) -> bool:
-    """Whether a decision can become a draft again: nobody has been told of it, and no other draft is begun."""
+    """Return whether the decision can become a draft again: nobody has been notified, and no other draft exists."""
     case = outcome.case
     if outcome.kind in DECIDED_APART or outcome.notified_on or case.lapsed_on or draft_of(case):
         return False
@@ -98,23 +108,29 @@ def is_changeable(outcome: Outcome) -> bool:
 
 @transaction.atomic
 def reopen_decision(outcome: Outcome, *, actor: Actor) -> Outcome:
-    """決定の内容の変更 before anybody is told: an approval of its letter no longer holds. Raises DomainError."""
+    """Turn a decision that nobody was notified of back into a draft, voiding its letter's approval.
+
+    Raises DomainError.
+    """
     outcome = locked_row(outcome, actor, "remove_outcome")
     if not is_changeable(outcome):
         raise DomainError("この決定は、書類を発出済みのため変更できません。「決定の見直し」から改めてください。")
     for letter in outcome.letters.filter(status=PaperStatus.DRAFT).with_dispatch():
-        if letter.stage in SUBMITTED:  # a return stays, with its comment
+        if letter.stage in SUBMITTED:  # a returned letter keeps its state and comment
             approvals.void(Letter.PAPER_KIND, letter, actor=actor, action="edit_letter")
     return return_to_draft(outcome, actor, "通知前の決定の変更")
 
 
 def return_to_draft(outcome: Outcome, actor: Actor, reason: str) -> Outcome:
-    """Of a locked request; its letter stays. Raises as `remove_outcome`."""
+    """Turn the decision back into a draft, keeping its letter. The request must be locked.
+
+    Raises AlreadySent, OutcomeInUse, DomainError or ReasonRequired.
+    """
     is_of_some = outcome.case.status == RequestStatus.OPEN
     documents = prefetches.of(outcome, "documents")
     chosen = [document.pk for document in documents] if is_of_some or outcome.part else []
     scope = {"documents": chosen, "leaves_rest": is_of_some, _CHECKED: []}
-    if title_checks.needs_check(outcome.kind, hides_titles=outcome.hides_titles):  # they were checked for this decision
+    if title_checks.needs_check(outcome.kind, hides_titles=outcome.hides_titles):  # already checked for this decision
         scope[_CHECKED] = [title_checks.title_key(document) for document in documents]
     return deciding.undo(outcome, actor, reason, is_draft=True, draft_scope=scope, follows_approval=False)
 

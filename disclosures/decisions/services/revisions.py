@@ -1,6 +1,9 @@
-"""決定の見直し: a notified decision stays on record, and the request opens again for a further one.
+"""Services for revising a notified decision (決定の見直し).
 
-`decide_request` records that one, so 照会, 対象文書, 意見照会 and the redaction serve it as they served the first.
+It stays on record, and the request reopens for a further one.
+
+`decide_request` records the further decision, so referrals, documents, third-party hearings and redaction work as they
+did for the first.
 """
 
 from datetime import date
@@ -24,9 +27,10 @@ from nerima_core.history.write_context import Actor
 def revise_outcome(
     outcome: Outcome, *, revision: str, revision_reason: str, on: date, actor: Actor, decided_on: date | None = None
 ) -> Outcome:
-    """Begin a 変更決定 or an 追加の決定; or decide a 職権取消し on `decided_on`, after which a new decision is owed.
+    """Reopen the request to change (変更決定), supplement (追加の決定) or revoke (職権取消し) a notified decision.
 
-    Raises DomainError, WrongDay, ValidationError.
+    A revocation is decided at once, on `decided_on`, and a new decision must follow it.
+    Raises DomainError, WrongDay or ValidationError.
     """
     action = "revise_outcome"
     outcome = locked_row(outcome, actor, action)
@@ -53,7 +57,7 @@ def revise_outcome(
 
 
 def why_not_revisable(outcome: Outcome, revision: str = Revision.CHANGE) -> str:
-    """A sentence; else empty."""
+    """Return a message saying why the decision cannot be revised in this way, or "" if it can."""
     if outcome.kind in (*ENDINGS, OutcomeKind.REVOKED) or outcome.is_replaced:
         return "見直しができるのは、現在効力のある決定だけです。"
     if first_told_on(outcome) is None:
@@ -70,7 +74,10 @@ def why_not_revisable(outcome: Outcome, revision: str = Revision.CHANGE) -> str:
 
 @transaction.atomic
 def abandon_revision(outcome: Outcome, *, reason: str, on: date, actor: Actor) -> Outcome:
-    """見直しの取りやめ: the decision holds again, its documents as they were. Raises DomainError, ReasonRequired."""
+    """Abandon the revision of a decision, so that it is in force again with its documents as they were.
+
+    Raises DomainError or ReasonRequired.
+    """
     action = "abandon_revision"
     outcome = locked_row(outcome, actor, action)
     if not outcome.awaits:
@@ -98,7 +105,10 @@ def abandon_revision(outcome: Outcome, *, reason: str, on: date, actor: Actor) -
 
 
 def _release_documents(outcome: Outcome, actor: Actor, action: str) -> None:
-    """The documents go on with their originals and marks; the decision keeps a row of what it said of each."""
+    """Detach the decision's documents, with their originals and redaction marks, for use in the next decision.
+
+    The old decision keeps a copy of each document's row as its record.
+    """
     appeal = decision_in_force(outcome).appeal
     ruled, parts = (documents_of(appeal), parts_after(appeal)) if appeal and appeal.new_decided_on else ([], [])
     for document in outcome.documents.standing():

@@ -1,4 +1,7 @@
-"""The order of a 移送: the 協議, the 移送書, and then the notice to the requester (法第85条第1項, 第96条第1項)."""
+"""Enforces the order of a request's transfer (移送, 法第85条第1項, 第96条第1項).
+
+Conferring with the other body (協議) comes first, then the transfer letter (移送書), then the notice to the requester.
+"""
 
 from django.core.exceptions import ValidationError
 from django.db.models import Q, QuerySet
@@ -8,7 +11,10 @@ from nerima_core.common.wareki import format_date
 
 
 def require_conferred(outcome: Outcome) -> None:
-    """Raise ValidationError for an untold 移送 whose 協議 neither the decision nor a 移送書 records."""
+    """Raise ValidationError for an unnotified transfer (移送) with no record of conferring (協議) with the other body.
+
+    The record is a date on the decision, or a sent transfer letter (移送書).
+    """
     if _is_untold_transfer(outcome) and outcome.conferred_on is None and not _sent(outcome).exists():
         raise ValidationError(
             "移送先との協議の記録がないため、移送を通知できません。"
@@ -17,7 +23,9 @@ def require_conferred(outcome: Outcome) -> None:
 
 
 def require_transferred(notice: Letter) -> None:
-    """Raise ValidationError for a 移送通知書 that would go out before its writer's 移送書."""
+    """Raise ValidationError if a transfer notice to the requester would precede its organ's transfer
+    letter (移送書).
+    """
     outcome = notice.outcome
     if notice.kind != LetterKind.DECISION or outcome is None or not _is_untold_transfer(outcome):
         return

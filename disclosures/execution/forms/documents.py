@@ -1,4 +1,6 @@
-"""The documents of one 開示の実施, from which its sheets and their cost follow."""
+"""A form mixin for choosing the documents of one handover (開示の実施), from which the sheet counts and cost are
+derived.
+"""
 
 from collections.abc import Iterable
 from dataclasses import asdict
@@ -12,7 +14,7 @@ from disclosures.execution.handovers import Disclosed
 from disclosures.models import Method
 from disclosures.redaction.forms import PreparedCopyMixin
 
-# Each typed number has a hidden field with what the chosen documents add up to.
+# Maps each number field to the hidden field that has the total for the chosen documents.
 _COUNTED = {"sheets": "counted", "colour_sheets": "counted_colour", "discs": "counted_discs"}
 
 
@@ -21,7 +23,10 @@ def _carried() -> forms.IntegerField:
 
 
 class DocumentsMixin(PreparedCopyMixin):
-    """The hidden fields carry what the page proposed."""
+    """A mixin for the handover form that selects documents and calculates their sheets and cost.
+
+    Its hidden fields carry the figures that the page suggested, so that the user's changes can be detected.
+    """
 
     counted = _carried()
     counted_colour = _carried()
@@ -29,10 +34,13 @@ class DocumentsMixin(PreparedCopyMixin):
     priced = forms.IntegerField(min_value=0, widget=forms.HiddenInput)
     postage = _carried()
     plan: Plan
-    leaves_some = False  # whether a document that is due is not preselected
+    leaves_some = False  # whether some due document is not preselected
 
     def offer_documents(self, method: str) -> None:
-        """Preselect those that are due; where some of them have an approved copy, only these and the recordings."""
+        """Add the document checkboxes, preselect the due documents, and suggest their counts and cost.
+
+        If some of them have an approved copy, only those and the recordings on disc are preselected.
+        """
         self.disclosed = {str(row.document.pk): row for row in self.plan.documents}
         ready = {str(draft.document.pk) for draft in self.drafts if not draft.why_not_deliverable()}
         due = [str(row.document.pk) for row in self.plan.due_documents]
@@ -92,13 +100,16 @@ class DocumentsMixin(PreparedCopyMixin):
         return self.plan.copy_cost(method, [self.disclosed[key] for key in keys], quantity)
 
     def recount(self) -> None:
-        """Make proposed figures follow other documents, numbers or another method, and show them before saving."""
+        """Recalculate the suggested counts and fee after the user has changed the documents, numbers or method.
+
+        Raises ValidationError if the new figures must be shown to the user before saving.
+        """
         given = self.cleaned_data
         keys = given.get("documents", [])
         method = given["method"]
         total = self._total(keys, method)
         if (offer := self.offers.get(given.get("prepared", ""))) and offer.copy.is_approved:
-            self.offers[offer.copy.digest] = offer._replace(sheets=total.sheets)  # for an empty field
+            self.offers[offer.copy.digest] = offer._replace(sheets=total.sheets)  # used if the field is empty
         typed = Quantity(**{name: given[name] or 0 for name in _COUNTED})
         counted = Quantity(**{name: given[hidden] or 0 for name, hidden in _COUNTED.items()})
         quantity = total if typed == counted else typed
@@ -111,7 +122,8 @@ class DocumentsMixin(PreparedCopyMixin):
         if method == Method.READING and not fee:
             given.update(figures)
             return
-        # The price of typed sheets is what the user expects. Other documents or another postage are shown first.
+        # The user expects the price to follow the sheets they entered. A change caused by other documents or postage is
+        # shown for confirmation first.
         is_expected = quantity == typed != counted and self.plan.postage(method) == given["postage"]
         figures |= {_COUNTED[name]: number for name, number in asdict(total).items()}
         figures |= {"priced": cost or 0, "postage": self.plan.postage(method)}
@@ -126,7 +138,10 @@ class DocumentsMixin(PreparedCopyMixin):
         raise ValidationError({"sheets": f"選択した文書と方法に合わせて{told}、もう一度登録してください。"})
 
     def _fee(self, cost: int | None, *, is_recounted: bool) -> int | None:
-        """A typed fee has its own postage, and changes only by what other documents cost."""
+        """Return the fee in yen, updated for the new copy `cost`, or None if the user must enter it.
+
+        A fee that the user entered includes its own postage, and changes only by the difference in the documents' cost.
+        """
         given = self.cleaned_data
         fee: int | None = given["fee"]
         priced: int = given["priced"]
@@ -134,13 +149,13 @@ class DocumentsMixin(PreparedCopyMixin):
         is_as_proposed = (fee or 0) == priced + (given["postage"] or 0) or (fee is None and not priced)
         if cost is None:
             return None if is_as_proposed and priced else fee
-        if is_as_proposed and postage is None:  # the sum is asked for, unless it was typed for a posting
+        if is_as_proposed and postage is None:  # prompt for the total, unless it was entered for posting
             return fee if given["postage"] is None else None
         if is_as_proposed and postage is not None:
             return cost + postage
         return max((fee or 0) + cost - priced, 0) if is_recounted and priced else fee
 
     def chosen_documents(self) -> dict[str, object]:
-        """The service's arguments."""
+        """Return the service's `documents` and `is_repeated` arguments from the cleaned data."""
         chosen = [self.disclosed[key].document for key in self.cleaned_data.get("documents", ())]
         return {"documents": chosen, "is_repeated": self.cleaned_data.get("is_repeated", False)}

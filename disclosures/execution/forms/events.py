@@ -1,4 +1,4 @@
-"""These forms record what happens between the notice and the handing over."""
+"""Forms for what happens between the decision notice and the handover, such as applications and payments."""
 
 from typing import Any
 
@@ -47,7 +47,7 @@ class ApplicationForm(TwoColumnForm):
 
     @property
     def first_fields(self) -> list[BoundField]:
-        """A confirmation is shown only after the refusal that asks for it."""
+        """The fields shown first. A confirmation checkbox appears only once an error requires it or it is checked."""
         confirmations = ("is_late_excused", "is_early_confirmed")
         return [
             field for field in super().first_fields if field.name not in confirmations or field.errors or field.data

@@ -1,4 +1,4 @@
-"""The form of a request's fee."""
+"""The form for recording a request's fee."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ from nerima_core.web.forms import TwoColumnLockForm, date_field, textarea_field
 
 
 class RequestFeeForm(TwoColumnLockForm):
-    """手数料の登録."""
+    """A form for recording a request's fee (手数料), any waiver, and the day of payment."""
 
     request_fee = amount_box("手数料（円）", help_text="減免前の額です。")
     fee_waived = amount_box("減免額（円）", required=False)
@@ -19,7 +19,7 @@ class RequestFeeForm(TwoColumnLockForm):
 
     @classmethod
     def of(cls, case: DisclosureRequest) -> dict[str, Any]:  # type: ignore[override]
-        """What the boxes show; at first the ordinance's fee."""
+        """Return the form's initial values. The fee defaults to the ordinance's until one is stored."""
         return super().of(case) | {
             "request_fee": scheduled_fee(case) if case.request_fee is None else case.request_fee,
             "waiver_reason": case.opened("waiver_reason"),

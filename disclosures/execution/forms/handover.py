@@ -1,4 +1,4 @@
-"""The form of 開示の実施 asks what happened at the counter or the post office, and folds what is known."""
+"""The form that records a disclosure (開示の実施) at the counter, by post or online. Known values are collapsed."""
 
 from datetime import date
 from typing import Any, NamedTuple, cast
@@ -27,7 +27,7 @@ from nerima_core.files.redaction.findings import Finding
 from nerima_core.organization.models import User
 from nerima_core.web.forms import TwoColumnForm, date_field
 
-MOST_PAGES = 100  # what can be examined while somebody waits
+MOST_PAGES = 100  # page limit for a PDF that is examined while the requester waits
 ACTS: dict[str, str] = dict(Method.choices) | {Method.COPY: "写しの交付", Method.BOTH: "閲覧と写しの交付"}
 _PAYMENTS = [(PaymentKind.RECEIVED, "受け取った"), (PaymentKind.WAIVED, "免除した"), ("unpaid", "まだ受け取っていない")]
 _COPIES_WITH_READING = "写しも交付したときは「閲覧と写しの交付」を選択し、閲覧のみのときは枚数を空欄にしてください。"
@@ -44,7 +44,7 @@ def early_day_field() -> forms.BooleanField:
 
 
 class KnownValue(NamedTuple):
-    """A line shows the value and its source, and opens to the fields that change it."""
+    """A collapsible line of the form: a prefilled value, its source, and the fields that change it."""
 
     label: str
     value: str
@@ -54,10 +54,11 @@ class KnownValue(NamedTuple):
 
 
 class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, TwoColumnForm):
-    """A copy that leaves as a file is examined before anything is saved, one on paper if it is chosen.
+    """Form that records carrying out a disclosure (開示の実施): the method, the copies and the payment.
 
-    A browser sends no file twice by itself: of a copy found fit `examined` carries the signed digest, so that nobody
-    has to choose it again when another field is refused.
+    An uploaded PDF copy is examined before anything is saved. The upload is optional for paper copies.
+    A browser does not resend a file, so the hidden field `examined` carries the signed digest of a copy that passed.
+    The user then need not choose the file again when another field is invalid.
     """
 
     method = method_field()
@@ -122,7 +123,7 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, TwoColumnForm):
 
     @property
     def first_fields(self) -> list[BoundField]:
-        """Return the questions. The style sheet hides those that the chosen method does not need."""
+        """Return the fields shown at the top of the form. CSS hides those that the chosen method does not need."""
         names = ["despite_appeal", "identity_proof", "way", "tracking_number"]
         if not self.fields["method"].initial:
             names.insert(1, "method")
@@ -136,7 +137,7 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, TwoColumnForm):
 
     @property
     def withheld_parts(self) -> list[str]:
-        """Return what must be blacked out in the documents that are due."""
+        """The parts that must be blacked out in the documents due for disclosure, one line each."""
         due = self.plan.due_documents
         return [f"{row.name}　{part.text}" for row in due for part in basis_of(row.document).parts]
 
@@ -189,7 +190,10 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, TwoColumnForm):
         return KnownValue(label, "" if is_touched else value, source, fields, is_open=is_touched or not value)
 
     def clean_file(self) -> FitCopy | None:
-        """The copy once it has been found fit; what was found stands in `findings`."""
+        """Examine the uploaded PDF and return it as a FitCopy. The problems of a rejected file are put in `findings`.
+
+        Without an upload, return the copy that passed in an earlier submission, or None.
+        """
         upload = super().clean_file() if self.cleaned_data["file"] else None
         if upload is None:
             return self._examined_before()

@@ -1,4 +1,4 @@
-"""Record the requester's 申出 of a method or a day (法第87条第3項)."""
+"""Record the requester's application (申出) for a method or date of disclosure (法第87条第3項)."""
 
 from datetime import date
 
@@ -28,7 +28,10 @@ def record_application(
     copy_cost: int | None = None,
     is_late_excused: bool = False,
 ) -> Application:
-    """Record a 申出, which takes the place of earlier ones. What its method does not need is left out."""
+    """Record the requester's application (申出) for a method or date of disclosure, superseding earlier ones.
+
+    Values that the chosen method does not need are discarded.
+    """
     outcome = locked_row(outcome, actor, "record_application")
     plan = Plan(outcome, on)
     if not plan.is_offered:
@@ -51,7 +54,7 @@ def record_application(
         "copy_cost": None if method == Method.READING else copy_cost,
     }
     latest = plan.application if plan.has_unmet_application else None
-    if latest and all(getattr(latest, name) == value for name, value in values.items()):  # a second click
+    if latest and all(getattr(latest, name) == value for name, value in values.items()):  # a repeated submission
         return latest
     application: Application = write(Application(case=outcome.case), actor, "record_application", values, {})
     return application

@@ -1,4 +1,4 @@
-"""The fee of a request for disclosure, where the municipality's ordinance sets one (法第89条第2項)."""
+"""Look up and record the fee for a disclosure request, if the municipality's ordinance sets one (法第89条第2項)."""
 
 from datetime import date
 
@@ -15,13 +15,13 @@ from nerima_core.history.write_context import Actor
 
 @request_cached
 def schedule_on(day: date) -> FeeSchedule | None:
-    """None where the office has entered none."""
+    """Return the fee schedule in force on `day`, or None if the office has entered none."""
     schedule: FeeSchedule | None = FeeSchedule.objects.as_of(day).last()
     return schedule
 
 
 def scheduled_fee(case: DisclosureRequest) -> int:
-    """What the ordinance of its day asks for this request."""
+    """Return the request's fee in yen under the schedule in force when it was received; 0 if no fee applies."""
     schedule = schedule_on(case.received_on) if case.kind == RequestKind.DISCLOSURE else None
     return schedule.request_fee if schedule else 0
 
@@ -38,7 +38,10 @@ def record_request_fee(
     on: date,
     actor: Actor,
 ) -> DisclosureRequest:
-    """手数料の登録 with 減免 and payment; a second time mends it. Raises StaleEdit, WrongDay, ValidationError."""
+    """Record or correct the request's fee (手数料), with its waiver (減免) and payment date.
+
+    Raises StaleEdit, WrongDay or ValidationError.
+    """
     case = locked(case, actor, "record_request_fee")
     case.check_lock(lock)
     waived = fee_waived or 0

@@ -1,4 +1,4 @@
-"""Record the money for copies."""
+"""Record and revoke payments for copies, record that the cost was notified, and revoke executions."""
 
 from datetime import date
 
@@ -28,7 +28,10 @@ def record_payment(
     kind: str = PaymentKind.RECEIVED,
     seen: int,
 ) -> Payment:
-    """Record a receipt, a waiver or a refund. `seen` is the number of payments that the page showed."""
+    """Record money received, waived or refunded for a decision's copies.
+
+    `seen` is the number of payments that the page showed, and detects a stale page.
+    """
     outcome = locked_row(outcome, actor, "record_payment")
     account = Account(outcome)
     label = PaymentKind(kind).label
@@ -56,7 +59,11 @@ def record_payment(
 
 @transaction.atomic
 def tell_cost(outcome: Outcome, *, on: date, actor: Actor, seen: str) -> Outcome:
-    """Record that the requester was told the present cost. Raises DomainError, StalePage if another was `seen`."""
+    """Record that the requester was notified of the current cost of the copies.
+
+    Raises DomainError if there is no amount to notify, and StalePage if `seen`, the cost that the page showed, is out
+    of date.
+    """
     outcome = locked_row(outcome, actor, "tell_cost")
     plan = Plan(outcome, on)
     if not (plan.is_offered and plan.unpaid):
@@ -78,7 +85,10 @@ def remove_payment(payment: Payment, *, reason: str, actor: Actor) -> Payment:
 
 @transaction.atomic
 def remove_execution(execution: Execution, *, reason: str, actor: Actor, keeps_payment: bool) -> Execution:
-    """Revoke an execution. Its payments stay; money that was entered as a part of it stays with `keeps_payment`."""
+    """Revoke a recorded disclosure (開示の実施). Separately recorded payments remain.
+
+    Money that was entered on the execution itself is kept, as a new Payment, only if `keeps_payment` is true.
+    """
     action = "remove_execution"
     execution = take_back(locked_row(execution, actor, action), actor, action, reason)
     if keeps_payment and is_self_paid(execution):

@@ -1,4 +1,7 @@
-"""Record that posted copies came back. As with a letter, the posting stays on record and they are owed again."""
+"""Record or revoke the return (返戻) of posted copies that were not delivered.
+
+As with a returned letter, the posting stays on record and the copies must be delivered again.
+"""
 
 from datetime import date
 
@@ -20,7 +23,7 @@ def is_posted(execution: Execution) -> bool:
 
 @transaction.atomic
 def record_copy_return(execution: Execution, *, returned_on: date, on: date, actor: Actor) -> Execution:
-    """Record the return, and reopen the request if it was closed."""
+    """Record that posted copies came back undelivered, and reopen the request if it was closed."""
     execution = locked_row(execution, actor, _RETURN)
     if not is_posted(execution):
         raise DomainError("送付済みの写しではないため、返戻は登録できません。")

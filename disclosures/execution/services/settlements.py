@@ -1,4 +1,4 @@
-"""Keep each execution's fee and day of payment in line with the payments of its decision."""
+"""Keep each execution's fee and payment date consistent with the payments recorded for its decision."""
 
 from datetime import date
 
@@ -9,14 +9,17 @@ from nerima_core.history.write_context import Actor
 
 
 def pay_rest(execution: Execution, kind: str, paid_on: date, actor: Actor, action: str) -> None:
-    """Record what an execution of a locked request still owes as received or waived."""
+    """Record an execution's outstanding amount as received or waived. The caller must have locked the request."""
     if owed := Account(execution.outcome).settlements[execution].owed:
         values = {"execution": execution, "kind": kind, "amount": owed, "paid_on": paid_on}
         write(Payment(case=execution.case, outcome=execution.outcome), actor, action, values, {})
 
 
 def settle(outcome: Outcome, actor: Actor, action: str, reason: str = "") -> Account:
-    """Store the account's result in its executions, from which lists, tasks and the yearly figures read it."""
+    """Update the fee and payment date of a decision's executions from its payments, and return the Account.
+
+    Lists, tasks and the yearly figures read these stored values.
+    """
     account = Account(outcome)
     for execution, settlement in account.settlements.items():
         fee = settlement.charge - settlement.waived

@@ -1,4 +1,4 @@
-"""These pages record and revoke a 申出, a payment and a return."""
+"""Views that record and revoke a requester's application (申出), a payment, and the return of undelivered mail."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -59,7 +59,7 @@ class TellCostView(RowFormView):
 
 
 class RecordPaymentView(ClosingMixin, RowFormView):
-    """`?kind=` makes it the page of a waiver or a refund."""
+    """Page that records a payment for copies, or a waiver or refund if `?kind=` says so."""
 
     form_class = PaymentForm
     service = payments.record_payment

@@ -1,4 +1,4 @@
-"""The page of a request's fee."""
+"""The view that records a request's fee (手数料) and its waiver."""
 
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.execution.forms.fees import RequestFeeForm

@@ -1,4 +1,4 @@
-"""These pages give the slip about the cost and the receipt as PDFs. Both name the requester, which is logged."""
+"""Views that serve the cost notice and the payment receipt as PDFs. Both name the requester, so access is logged."""
 
 from django.contrib import messages
 from django.http import Http404, HttpResponse

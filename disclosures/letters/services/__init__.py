@@ -1,5 +1,5 @@
-"""通知書等: drafted from what is registered, edited, issued or dropped; what was issued never changes again.
+"""Services that draft, edit, issue and drop a request's letters (通知書等). An issued letter never changes.
 
-The words stand sealed with the request's key. So does the PDF of an issued letter, which is kept as it went out;
-whoever opens one is written down, since it bears name and address.
+A letter's content is encrypted with the request's key, as is the PDF stored at issue. Every access to either is logged,
+because they contain a name and address.
 """

@@ -1,4 +1,4 @@
-"""The drafts that go to 決裁 with a 諮問書 or a 裁決書, and the day that they take from it."""
+"""Draft and date the letters that go for approval (決裁) with a consultation letter (諮問書) or a ruling (裁決書)."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -23,7 +23,10 @@ from nerima_core.history.write_context import Actor
 
 @transaction.atomic
 def draft_companions(letter: Letter, *, actor: Actor) -> list[Letter]:
-    """Draft what the letter's bundle lacks, and return the bundle. Raises as `draft_letter`."""
+    """Draft the missing letters that go for approval together with `letter`, and return the whole bundle.
+
+    Raises the same errors as `draft_letter`.
+    """
     letter = locked_draft(letter, actor, "draft_letter")
     if letter.appeal and letter.kind in approval_bundles.COMPANIONS and approval_bundles.is_ahead(letter):
         if letter.kind == LetterKind.RULING and not letter.appeal.new_kind:
@@ -37,7 +40,11 @@ def draft_companions(letter: Letter, *, actor: Actor) -> list[Letter]:
 
 @contextmanager
 def companions_dated(lead: Letter, actor: Actor, action: str) -> Iterator[None]:
-    """Wrap the write that makes the 諮問 or the 裁決. The companions then name its day, and keep their approval."""
+    """Wrap the write that records a consultation (諮問) or ruling (裁決), and then put its date into the bundled
+    drafts.
+
+    The drafts keep their approval.
+    """
     drafts = approval_bundles.drafts_beside(lead, approval_bundles.COMPANIONS[lead.kind])
     drafted_before = {draft.pk: _drafted(draft) for draft in drafts}
     yield
@@ -52,13 +59,16 @@ def companions_dated(lead: Letter, actor: Actor, action: str) -> Iterator[None]:
 
 
 def _drafted(letter: Letter) -> Words:
-    """Leave out the tables: they name no day, and must stay as they were approved."""
+    """Generate the letter's content afresh, without its tables, which have no dates and must stay as approved."""
     words = drafting.draft(letter, person_of(letter.case))
     return words | {"sections": [section for section in words["sections"] if not section["columns"]]}
 
 
 def _name_day(letter: Letter, appeal: Appeal, words: Words) -> None:
-    """Put the day into the snapshot, and into the lines that the writer has reworded."""
+    """Replace the stand-in for the ruling or consultation date with the real date, in a draft's text and snapshot.
+
+    This also covers lines that the writer has reworded.
+    """
     if letter.kind == LetterKind.DECISION:
         name = "ruled_on"
         blank = approval_bundles.DAY_OF_APPROVAL

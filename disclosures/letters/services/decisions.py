@@ -1,4 +1,4 @@
-"""A decision's draft and its one letter: the letter follows the draft, and the letter's 決裁 makes the decision."""
+"""Keep a draft decision or ruling in sync with its letter. Approving (決裁) the letter finalizes the decision."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -32,12 +32,12 @@ from nerima_core.dispatches.services import approvals
 from nerima_core.history.errors import DomainError, StaleEdit
 from nerima_core.history.write_context import Actor
 
-DATING = "decide_request"  # the action under which a letter takes its decision's day
+DATING = "decide_request"  # the audit action that gives a letter its decision's date
 RULING_DATING = "rule_appeal"
 
 
 def compose_notice(draft: Outcome, person: Mapping[str, str], on: date) -> Letter:
-    """The letter of a decision's draft, unsaved: the stored one with the present facts and all that was typed."""
+    """Return the unsaved notice for a draft decision, with the current facts and any edits from its stored letter."""
     stored, writers = letter_of(draft), ResponsibleOrgans(draft.case).of_outcome(draft)
     letter = prefetches.copied(stored or Letter(kind=LetterKind.DECISION, paper_day=on), draft.case)
     letter.outcome, letter.layout_code, letter.paper_day = draft, "", max(letter.paper_day, draft.decided_on)
@@ -51,7 +51,10 @@ def compose_notice(draft: Outcome, person: Mapping[str, str], on: date) -> Lette
 
 @transaction.atomic
 def draft_notice(draft: Outcome, *, lock: int | None, on: date, actor: Actor) -> Letter:
-    """Save what `compose_notice` gives; `lock` is None where the user saw no letter. Raises StaleEdit, NoLayout."""
+    """Create or regenerate the notice for a draft decision, and save it.
+
+    `lock` is the version of the letter that the user saw, or None if they saw none. Raises StaleEdit or NoLayout.
+    """
     draft.case = locked(draft.case, actor, "draft_letter")
     if (stored := letter_of(draft)) and stored.lock != lock:
         raise StaleEdit(stored)
@@ -61,10 +64,13 @@ def draft_notice(draft: Outcome, *, lock: int | None, on: date, actor: Actor) ->
 
 @transaction.atomic
 def redecide_with_notice(appeal: Appeal, *, kind: OutcomeKind, on: date, actor: Actor, **values: Any) -> Appeal:
-    """`redecide_appeal`; its draft letter follows with its number and all that was typed, and needs a new 決裁."""
+    """Call `redecide_appeal`, then regenerate the decision's draft letter.
+
+    The letter keeps its number and edits, but needs a new approval (決裁).
+    """
     case = locked(appeal.case, actor, "redecide_appeal")
     drafts = case.letters.filter(appeal=appeal, kind=LetterKind.DECISION, status=PaperStatus.DRAFT)
-    for letter in drafts.all():  # first, or one of another result would end with its subject
+    for letter in drafts.all():  # first, or a draft for a different result would be dropped as an orphan
         write(letter, actor, "edit_letter", {"layout_code": drafting.decision_code(kind)}, {})
     appeal = redecide_appeal(appeal, kind=kind, on=on, actor=actor, **values)
     return _redrafted(appeal, LetterKind.DECISION, actor)
@@ -72,7 +78,9 @@ def redecide_with_notice(appeal: Appeal, *, kind: OutcomeKind, on: date, actor: 
 
 @transaction.atomic
 def rule_with_letter(appeal: Appeal, *, on: date, actor: Actor, **values: Any) -> Appeal:
-    """`rule_appeal`; the draft of its 裁決書 follows in the same way."""
+    """Call `rule_appeal`, then regenerate the appeal's draft ruling (裁決書) and decision letters,
+    keeping their edits.
+    """
     appeal = _redrafted(rule_appeal(appeal, on=on, actor=actor, **values), LetterKind.RULING, actor)
     return _redrafted(appeal, LetterKind.DECISION, actor)
 
@@ -83,14 +91,17 @@ def _redrafted(appeal: Appeal, kind: LetterKind, actor: Actor) -> Appeal:
         words = compose(letter, look_at_requester(appeal.case, purpose=f"{kind.label}の作成", actor=actor))
         redraft_merge.carry_over(decrypt_letter(letter), words, letter.paper_day)
         seal_words(letter, words)
-        if letter.stage in SUBMITTED:  # a return stays, with its comment
+        if letter.stage in SUBMITTED:  # a returned letter keeps that state and its comment
             approvals.void(Letter.PAPER_KIND, letter, actor=actor, action="edit_letter")
         letter.store_as(actor, action="edit_letter", lock=letter.lock + 1)
     return appeal
 
 
 def follow_approval(letter: Letter, dispatch: Dispatch, on: date, actor: Actor) -> bool:
-    """The approval of a locked letter was given, returned or corrected. Whether the letter has changed by that."""
+    """Update the decision or ruling after its letter's approval was given, returned or corrected.
+
+    Return whether the letter itself changed. The caller must have locked it.
+    """
     outcome, day = letter.outcome, dispatch.approved_on
     if letter.kind == LetterKind.RULING and letter.appeal:
         return _follow_ruling(letter, letter.appeal, day, actor)
@@ -103,7 +114,7 @@ def follow_approval(letter: Letter, dispatch: Dispatch, on: date, actor: Actor) 
         return False
     if day is None:
         if not outcome.is_draft and is_changeable(outcome):
-            with suppress(DomainError), transaction.atomic():  # it stays where something rests on it
+            with suppress(DomainError), transaction.atomic():  # the decision remains if a later step depends on it
                 return_to_draft(outcome, actor, "決裁後の差戻し")
     elif letter.status == PaperStatus.ISSUED:
         write(outcome, actor, "record_approval", {"decided_on": day}, {})
@@ -124,20 +135,23 @@ def _follow_ruling(letter: Letter, appeal: Appeal, day: date | None, actor: Acto
     others = letter.case.letters.standing().exclude(pk=letter.pk).exclude(pk__in=returned_with_it.values("row"))
     is_followed = others.filter(appeal=appeal, kind__in=FOLLOWING).exists()
     if (day is None and appeal.draft_ruling) or (appeal.ruled_on and (is_followed or appeal.new_decided_on)):
-        return False  # the ruling stays where other papers name its day
+        return False  # keep the ruling if other letters cite its date
     _rule_with(letter, appeal, day, actor, follows_approval=True)
     return True
 
 
 def _rule_with(letter: Letter, appeal: Appeal, day: date | None, actor: Actor, *, follows_approval: bool) -> None:
-    """The ruling of a locked draft is made on `day`, or is a draft again; the letter follows."""
+    """Finalize or redate the ruling as of `day`, or revert it to a draft if `day` is None; then update its letter.
+
+    The caller must have locked the draft letter.
+    """
     appeal.case, words, person = letter.case, decrypt_letter(letter), person_of(letter.case)
-    if letter.party:  # which was read with an appeal of its own, and must see the ruling too
+    if letter.party:  # the party was loaded with its own Appeal instance, which must show the ruling too
         letter.party.appeal = appeal
     before = drafting.draft(letter, person)
     if day is None:
         with suppress(DomainError), transaction.atomic(), companions_dated(letter, actor, RULING_DATING):
-            return_ruling_to_draft(appeal, actor)  # it stays where something rests on it
+            return_ruling_to_draft(appeal, actor)  # the ruling remains if a later step depends on it
     elif appeal.draft_ruling:
         with companions_dated(letter, actor, RULING_DATING):
             make_ruling(appeal, day, actor, follows_approval=follows_approval)
@@ -169,7 +183,10 @@ def _follow_after_ruling(letter: Letter, appeal: Appeal, day: date | None, on: d
 
 
 def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_approval: bool) -> None:
-    """What a locked draft tells is decided on `day`. Its date and the days that count from the decision follow."""
+    """Record the decision or ruling that a locked draft letter notifies as made on `day`.
+
+    The letter's date and the dates that count from the decision are updated.
+    """
     if letter.kind == LetterKind.RULING:
         _rule_with(letter, cast(Appeal, letter.appeal), day, actor, follows_approval=follows_approval)
         return
@@ -193,7 +210,10 @@ def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_ap
 
 
 def _is_first_approved(letter: Letter) -> bool:
-    """Neither a correction nor another 実施機関's letter moves a decision that has its 決裁."""
+    """Return whether this is the first approved letter of its decision or ruling.
+
+    Only that letter's approval (決裁) sets the decision date; a correction or another organ's letter does not.
+    """
     notices = Letter.objects.with_dispatch().filter(kind=letter.kind)
     others = notices.filter(outcome=letter.outcome, appeal=letter.appeal).exclude(pk=letter.pk)
     if letter.status == PaperStatus.ISSUED:

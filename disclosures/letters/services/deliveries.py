@@ -1,4 +1,4 @@
-"""The request follows a letter's sending and its return."""
+"""Update a request when one of its letters is sent or comes back undelivered."""
 
 from contextlib import suppress
 from datetime import date
@@ -52,9 +52,10 @@ _STEPS = {
 
 
 def follow_sending(letter: Letter, before: date | None, now: date | None, on: date, actor: Actor) -> None:
-    """The letter counted as sent on `before`, and does on `now`: so does what it tells, unless a person entered that.
+    """Update the request's notification date after a letter's sending date changed from `before` to `now`.
 
-    Raises NothingToTell, ValidationError, and what the told step raises.
+    None means unsent. A notification date that a user entered separately is left alone. Raises NothingToTell,
+    ValidationError, or the errors of the service that records the notification.
     """
     if is_of_earlier_term(letter.case, letter) or any(
         row.is_removed for name in ABOUT if (row := getattr(letter, name))
@@ -84,17 +85,20 @@ def follow_sending(letter: Letter, before: date | None, now: date | None, on: da
 
 
 def follow_return(letter: Letter, sent_on: date, on: date, actor: Actor) -> None:
-    """It came back, and its request is not over. Its day stays only where a later step rests on it."""
+    """Handle an undelivered letter: reopen a closed request and undo the notification date.
+
+    The date is kept if a later step depends on it.
+    """
     if letter.case.status == RequestStatus.CLOSED:
         letter.case = reopen_request(letter.case, reason="通知書等の返戻のため", actor=actor)
     if letter.kind in TERMS and letter.case.status == RequestStatus.DECIDED:
-        return  # the decision was made within that term
+        return  # the decision was made within the extended term
     with suppress(ValidationError, WrongTerm), transaction.atomic():
         follow_sending(letter, sent_on, None, on, actor)
 
 
 def require_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
-    """Raise what its sending on `day` would; nothing is written."""
+    """Raise the error that recording the letter's notification on `day` would raise, without writing anything."""
     told, name = sending_effects.told_field(letter)
     row = prefetches.copied(cast(Outcome | ThirdParty | Appeal | AppealParty | RecipientNotice, told), letter.case)
     require(actor, _STEPS[type(row)], letter.case, letter.case)
@@ -113,7 +117,7 @@ def require_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
 
 
 def take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
-    """Register in the request that what the letter tells was told on `day`."""
+    """Record in the request that the letter's content was notified on `day`."""
     row, name = sending_effects.told_field(letter)
     if isinstance(row, ThirdParty):
         tell_third_party(row, told_on=day, on=on, actor=actor, outcome=letter.outcome)
@@ -142,7 +146,9 @@ def _require_sendable(letter: Letter, before: date | None, now: date | None) -> 
 
 
 def _require_unused(letter: Letter, was: date, day: date | None) -> None:
-    """Raise ValidationError where a later step rests on the day `was`, and cannot on `day`."""
+    """Raise ValidationError if a later step prevents moving the notification date from `was` to `day`
+    (None clears it).
+    """
     later: list[tuple[str, date | None]] = []
     if letter.kind == LetterKind.DECISION and letter.outcome:
         later += [("開示の実施", one.executed_on) for one in letter.outcome.executions.standing()]

@@ -1,4 +1,4 @@
-"""A letter until its issue: drafted from what is registered, drafted again, edited or dropped."""
+"""Services that create, regenerate, edit and drop draft letters."""
 
 from collections.abc import Collection, Mapping
 from datetime import date
@@ -38,16 +38,16 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.organization.municipality import signature
 
-# What one may rewrite in a letter besides the texts of its sections.
+# The parts of a letter that a user may edit besides its sections.
 HEAD = ("to_postcode", "to_address", "to_name", "issuer", "lead")
 
 
 @transaction.atomic
 def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor: Actor) -> Letter:
-    """通知書等の下書き of the Subject with the key `about`; where one stands already, that one is given back.
+    """Create a draft letter (通知書等の下書き) for the Subject whose key is `about`, or return the existing draft.
 
-    After a return it replaces the letter that came back.
-    Raises NothingToTell, DomainError, WrongDay, NoLayout, ValidationError.
+    If an earlier letter came back undelivered, the new draft replaces it.
+    Raises NothingToTell, DomainError, WrongDay, NoLayout or ValidationError.
     """
     case = locked(case, actor, "draft_letter")
     subject = _subject(case, about)
@@ -64,7 +64,7 @@ def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor:
 
 
 def preview_letter(case: DisclosureRequest, about: str, person: Mapping[str, str], on: date) -> Letter:
-    """What `draft_letter` would save today, unsaved. Raises as it does."""
+    """Return the letter that `draft_letter` would create on the date `on`, unsaved. Raises the same errors."""
     subject = _subject(case, about)
     if old := _returned(case, subject):
         return _correction(
@@ -77,10 +77,10 @@ def preview_letter(case: DisclosureRequest, about: str, person: Mapping[str, str
 
 @transaction.atomic
 def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
-    """通知書等の再作成 from today's facts and layout. The old draft is dropped, and stays readable.
+    """Replace a draft letter with a new one generated from the current facts and layout (通知書等の再作成).
 
-    Number, day and what was typed are taken over (disclosures.letters.redraft_merge). Raises NoLongerDraft,
-    NothingToTell, DomainError, NoLayout.
+    The old draft is dropped but stays readable. Its number, date and edits are carried over
+    (disclosures.letters.redraft_merge). Raises NoLongerDraft, NothingToTell, DomainError or NoLayout.
     """
     old = locked_draft(letter, actor, "redraft_letter")
     subjects = [one for one in subjects_of(old.case) if one.is_told_by(old)]
@@ -111,9 +111,9 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
 
 
 def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Letter:
-    """For `correct_dispatch`: a letter of today with what was typed into `old`.
+    """Create a draft dated `on` that replaces the issued letter `old` and keeps its edits. Used by `correct_dispatch`.
 
-    The periods run from `old`, unless that came back.
+    `sentence` is put before the lead. Periods still count from `old`, unless that came back undelivered.
     """
     case = locked(old.case, actor, "draft_letter")
     subject = next((one for one in subjects_of(case) if one.is_told_by(old) and one.organ == old.organ), None)
@@ -158,13 +158,13 @@ def edit_letter(
     entered: Mapping[str, str] | None = None,
     corrected: Collection[str] = (),
 ) -> Letter:
-    """通知書等の編集: number, day, HEAD and `seal` by name, and the texts of the sections by their keys.
+    """Save a user's edits to a draft letter (通知書等の編集), and void its approval.
 
-    `head` may hold a `title` where the layout gave none. `entered` holds days, hours and amounts by the names of their
-    blanks, as `blanks.value_of` gives them. `corrected` holds the keys of the sections that the writer confirms as
-    a 誤記の訂正.
-    The day until which a disclosure is applied for and the name of the issuer's head follow the day on the paper.
-    Raises NoLongerDraft, StaleEdit, WrongDay, NoLayout, ValidationError.
+    `head` has the fields in `HEAD` and `seal`, and may have a `title` if the layout gave none. `texts` maps section
+    keys to texts. `entered` maps blank names to dates, times and amounts as `blanks.value_of` returns them. `corrected`
+    has the keys of the sections that the writer confirms as clerical corrections (誤記の訂正).
+    The application deadline and the signer's name are updated with the letter's date.
+    Raises NoLongerDraft, StaleEdit, WrongDay, NoLayout or ValidationError.
     """
     row = locked_draft(letter, actor, "edit_letter")
     row.check_lock(lock)
@@ -185,7 +185,7 @@ def apply_edits(
     entered: Mapping[str, str] | None = None,
     corrected: Collection[str] = (),
 ) -> None:
-    """What `edit_letter` does to a draft, unsaved. Raises WrongDay, NoLayout, ValidationError."""
+    """Apply the edits of `edit_letter` to a draft without saving. Raises WrongDay, NoLayout or ValidationError."""
     if paper_day < row.case.received_on:
         require_day(row.case, "書類の日付", paper_day, paper_day)
     words = decrypt_letter(row)
@@ -204,18 +204,18 @@ def apply_edits(
         values.enter(words, name, value)
     fact_snapshots.confirm_corrections(row, words, corrected)
     row.number = number
-    drafting.layout_of(row)  # a day without a layout could not be printed
+    drafting.layout_of(row)  # raises if no layout is in force on that date
     seal_words(row, words)
 
 
 @transaction.atomic
 def drop_letter(letter: Letter, *, actor: Actor) -> Letter:
-    """通知書等の取りやめ: the draft stays, marked so. Raises NoLongerDraft."""
+    """Mark a draft letter as dropped (通知書等の取りやめ) without deleting it. Raises NoLongerDraft."""
     return issuance.drop(locked_draft(letter, actor, "drop_letter"), actor=actor, action="drop_letter")
 
 
 def locked_draft(letter: Letter, actor: Actor, action: str) -> Letter:
-    """The draft as it stands, its request under lock."""
+    """Lock the request, check the permission, and reload the letter, which must be a draft."""
     case = locked(letter.case, actor, action)
     row = Letter.objects.select_related(*ABOUT, "organ").get(pk=letter.pk, case=case)
     issuance.require_draft(row)
@@ -224,7 +224,7 @@ def locked_draft(letter: Letter, actor: Actor, action: str) -> Letter:
 
 
 def move_day(letter: Letter, words: Words, day: date) -> None:
-    """Give an unsaved draft another date; its signer and the days that are counted from it follow."""
+    """Change a draft's date, and update its signer and the deadlines that count from that date. Does not save."""
     before, signed = _counted_days(letter, words), signature(letter.organ, letter.paper_day)
     letter.paper_day = day
     after, signs = _counted_days(letter, words), signature(letter.organ, day)
@@ -232,7 +232,8 @@ def move_day(letter: Letter, words: Words, day: date) -> None:
         words["issuer"] = signs
     if (stored := words.get(redraft_merge.FACTS)) and stored["signature"][1] == signed:
         stored["signature"][1] = signs
-    if words.get(redraft_merge.FACTS, {}).get("rebut_by", ["", ""])[1]:  # a period that was set stays
+    # a rebuttal deadline that was set does not move
+    if words.get(redraft_merge.FACTS, {}).get("rebut_by", ["", ""])[1]:
         del before["rebut_by"]
     for name, old in before.items():
         if old and (new := after[name]):
@@ -242,7 +243,7 @@ def move_day(letter: Letter, words: Words, day: date) -> None:
 
 
 def date_for_issue(letter: Letter, words: Words, day: date) -> None:
-    """`move_day` for a date that nobody typed, so the days for a visit follow too."""
+    """Change a draft's date as `move_day` does, and also postpone its visit dates. For a date that no user entered."""
     since = letter.paper_day
     offered = told_in(words, since).offered_days
     move_day(letter, words, day)
@@ -250,7 +251,7 @@ def date_for_issue(letter: Letter, words: Words, day: date) -> None:
 
 
 def _extend_offer(words: Words, day: date, old_deadline: date, new_deadline: date) -> None:
-    """Keep the days for a visit from ending before the period for the 申出, if they did not before."""
+    """Extend the last visit date to the new application (申出) deadline, if it reached the old deadline."""
     last_day = values.day_in(words, "last_day")
     if last_day and max(day, old_deadline) <= last_day < new_deadline:
         values.enter(words, "last_day", new_deadline.isoformat())
@@ -268,7 +269,7 @@ def _move_value(words: Words, name: str, old: date, new: date, paper_day: date) 
 
 @request_cache_scope()
 def compose(letter: Letter, person: Mapping[str, str]) -> Words:
-    """Choose the layout of an unsaved letter, and give its words as the request has them now."""
+    """Set the unsaved letter's layout code, and return its content generated from the request's current data."""
     refuse_barred(letter.case, letter.kind)
     letter.layout_code = drafting.choose_code(letter)
     return fact_snapshots.with_snapshot(letter, redraft_merge.with_digests(drafting.draft(letter, person)), person)
@@ -293,13 +294,13 @@ def _subject(case: DisclosureRequest, about: str) -> Subject:
 
 
 def _returned(case: DisclosureRequest, subject: Subject) -> Letter | None:
-    """The letter about the same that came back."""
+    """Return the letter about `subject` that came back undelivered, or None."""
     own = (one for one in prefetches.every(case, "letters") if one.stage == UNDELIVERED and one.organ == subject.organ)
     return next((one for one in own if subject.is_told_by(one) and not is_of_earlier_term(case, one)), None)
 
 
 def _counted_days(letter: Letter, words: Words) -> dict[str, date | None]:
-    """By the name of the value."""
+    """Return the letter's computed dates by value name: `apply_by`, `execute_on` and `rebut_by`."""
     since = counted_from(letter, words)
     first = (
         objection_period.execution_day(letter, objection_period.waits_since(letter))
@@ -314,6 +315,6 @@ def _counted_days(letter: Letter, words: Words) -> dict[str, date | None]:
 
 
 def _standing_draft(case: DisclosureRequest, subject: Subject) -> Letter | None:
-    """The draft about the same, so that two clicks make one letter."""
+    """Return the existing draft about `subject`, or None. This prevents a double click from creating two letters."""
     drafts = case.letters.filter(status=PaperStatus.DRAFT, organ=subject.organ)
     return next(filter(subject.is_told_by, drafts), None)

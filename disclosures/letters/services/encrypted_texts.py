@@ -1,4 +1,4 @@
-"""The encrypted words of a letter, and the logged look at them."""
+"""Encrypt and decrypt a letter's content (`words`), and log who reads it."""
 
 import json
 
@@ -12,16 +12,17 @@ from nerima_core.history.write_context import Actor
 
 
 def open_letter(letter: Letter, *, purpose: str, actor: Actor) -> Words:
-    """通知書等の閲覧: its words; who read them and for what (印刷, 編集) is written down. Raises CaseKeyErased."""
+    """Return a letter's decrypted content, and log who read it for which `purpose`. Raises CaseKeyErased."""
     words = decrypt_letter(letter)
     note_look(letter.case, purpose=f"{letter.get_kind_display()}の{purpose}", actor=actor)
     return words
 
 
 def check_letter(letter: Letter, *, purpose: str, actor: Actor, is_step: bool = False) -> tuple[Words, list[Telling]]:
-    """通知書等の確認: the same, with what of them tells a third party who asks. Raises CaseKeyErased.
+    """Log the access, and return a letter's decrypted content and the passages that would identify the requester.
 
-    `is_step`: the desk shows it again with each load, so it is one look for a visit.
+    Passages are only searched for in a letter to a third party. Pass `is_step` from the case page, which shows the
+    letter on every load, to log only once per visit. Raises CaseKeyErased.
     """
     (note_visit if is_step else note_look)(letter.case, purpose=f"{letter.get_kind_display()}の{purpose}", actor=actor)
     words, person = decrypt_letter(letter), person_of(letter.case)
@@ -29,7 +30,7 @@ def check_letter(letter: Letter, *, purpose: str, actor: Actor, is_step: bool = 
 
 
 def decrypt_letter(letter: Letter) -> Words:
-    """The words of a letter whose reader has been written down. Raises CaseKeyErased."""
+    """Return a letter's decrypted content without logging; the caller logs the access. Raises CaseKeyErased."""
     words: Words = json.loads(letter.opened("words"))
     return words
 
@@ -40,7 +41,9 @@ def seal_words(letter: Letter, words: Words) -> None:
 
 
 def texts_of(words: Words) -> list[tuple[str, str]]:
-    """What whoever gets the letter learns from it, by its headings; who they are they know."""
+    """Return (heading, text) for the parts of a letter that inform its addressee, without their own name
+    and address.
+    """
     ours = municipality.current().address  # the requester may live in the same street as the office
     title = [("標題", words["title"])] if redraft_merge.has_own_title(words) else []
     sections = [(one["heading"], one["text"].replace(ours, "")) for one in words["sections"]]

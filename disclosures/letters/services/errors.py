@@ -1,4 +1,4 @@
-"""Why a letter is not drafted, issued or sent."""
+"""Errors raised when a letter cannot be drafted, issued or sent."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -12,13 +12,13 @@ from nerima_core.web.blockers import Blocker
 
 
 class NothingToTell(DomainError):
-    """もとになる事実なし: what the letter would tell is not registered, or was taken back."""
+    """Raised when the decision or step that a letter would notify is not recorded, or was revoked."""
 
     default_message = "この通知書の基になる決定などが、登録されていないか、取り消されています。"
 
 
 class Incomplete(DomainError):
-    """書かれていない項目: what the letter must say, or words to be filled in."""
+    """Raised when a letter cannot be issued because parts of it are unfilled or wrong."""
 
     def __init__(self, gaps: Iterable[Blocker]) -> None:
         problems = dict.fromkeys(f"{gap.label}（{gap.words.removesuffix('。')}）" for gap in gaps)
@@ -26,14 +26,14 @@ class Incomplete(DomainError):
 
 
 class Outdated(FactsChanged):
-    """A draft that no longer fits its request or today's layouts."""
+    """Raised when a draft does not match its request's current data or the current layouts."""
 
     def __init__(self, why: str) -> None:
         DomainError.__init__(self, f"{why}通知書のページで、下書きを最新の内容にしてください。")
 
 
 class OtherDay(DomainError):
-    """登録とちがう日: the request says that this was told on another day."""
+    """Raised when the request records the notification on a date other than the letter's."""
 
     def __init__(self, day: date) -> None:
         told = format_date(day)

@@ -1,4 +1,4 @@
-"""The issue of a letter, and the day that it may bear."""
+"""Issue (発出) a letter, and validate its date."""
 
 from datetime import date
 
@@ -41,12 +41,14 @@ SHEET = "letter"
 def issue_letter(
     letter: Letter, *, lock: int, on: date, actor: Actor, harmless: str = "", particulars: IssueDetails = NO_PARTICULARS
 ) -> Letter:
-    """通知書等の発出 under the date `on`, which is today, or that on which it has already left (`set_day`).
+    """Issue a draft letter (通知書等の発出) and store its PDF.
 
-    What it tells counts as told once it is sent.
-    `harmless`: why words that a third party reads do not tell who asks; it stays in the trail. Raises NoLongerDraft,
-    StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, DomainError, NotApproved, ValidationError, and
-    what the told step raises.
+    It is dated `on`, which is today, or the day on which it was already sent (`set_day`). Its content counts as
+    notified only once it is sent.
+    `harmless` explains why text that a third party reads does not identify the requester, and is stored in the audit
+    trail.
+    Raises NoLongerDraft, StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, DomainError, NotApproved,
+    ValidationError, or the errors of the service that records the notification.
     """
     row = locked_draft(letter, actor, "issue_letter")
     row.check_lock(lock)
@@ -64,7 +66,7 @@ def issue_letter(
 
 
 def require_ready(letter: Letter, on: date, actor: Actor) -> None:
-    """Raise as `issue_letter` would on the day that the letter bears, which may be yet to come."""
+    """Raise the error that `issue_letter` would raise for the draft on `on`, or on the letter's own date if later."""
     row, day = locked_draft(letter, actor, "issue_letter"), max(on, letter.paper_day)
     if row.follows_ruling and approval_bundles.is_ahead(row) and approval_bundles.bundle_of(row) == [row]:
         raise DomainError(approval_bundles.why_early(row))
@@ -75,17 +77,20 @@ def require_ready(letter: Letter, on: date, actor: Actor) -> None:
 
 
 def set_day(letter: Letter, day: date) -> None:
-    """For `issuance.issue`: date an approved draft, unsaved. Raises DomainError where its text does not fit `day`."""
+    """Give an approved draft its issue date `day`, without saving. Called by `issuance.issue`.
+
+    Raises DomainError if its text is invalid for that date.
+    """
     words, drafted_on = decrypt_letter(letter), letter.paper_day
     letter.paper_day = day
     try:
         _check_day(letter)
-    except OtherDay, ValidationError:  # the request has it as told on the draft's day
+    except OtherDay, ValidationError:  # the request records the draft's date as the notification date
         fact_snapshots.keep_periods(words, drafted_on)
     letter.paper_day = drafted_on
     date_for_issue(letter, words, day)
     drafting.layout_of(letter)
-    if letter.kind in ACTS:  # their days are mended in the request, not in the editor
+    if letter.kind in ACTS:  # their dates are corrected in the request, not in the editor
         sending_effects.require_timely(letter, words, day)
     if unfit := [one.label for one in validation_errors(letter, words) or fact_snapshots.changes_of(letter, words)]:
         raise DomainError(
@@ -97,7 +102,7 @@ def set_day(letter: Letter, day: date) -> None:
 
 
 def why_wrong_day(letter: Letter, on: date) -> str:
-    """What `issue_letter` would refuse about the day of a draft, as a sentence; else empty."""
+    """Return the error message that `issue_letter` would give about the draft's date, or "" if the date is fine."""
     try:
         require_day(letter.case, "書類の日付", letter.paper_day, on)
         _check_day(letter)
@@ -105,15 +110,16 @@ def why_wrong_day(letter: Letter, on: date) -> str:
         return str(refusal)
     except ValidationError as refusal:
         return "".join(refusal.messages)
-    except NothingToTell:  # no other day would mend it
+    except NothingToTell:  # changing the date would not help
         pass
     return ""
 
 
 def _decide_first(row: Letter, given: IssueDetails, on: date, actor: Actor) -> None:
-    """A decision or ruling that is a draft is of the day of its 決裁 on paper; without 決裁, of the day that was typed.
+    """Finalize the draft decision or ruling that the letter notifies, before the letter is issued.
 
-    A 決裁 that is missing, or whose day cannot be, is refused by the issue itself.
+    It is dated the day of the approval (決裁) on paper or, if no approval is required, the day that the user entered. A
+    missing approval or an impossible date is left for the issue itself to reject.
     """
     follows_ruling = row.follows_ruling and row.appeal and row.appeal.has_draft
     first = row.outcome if row.outcome and row.outcome.is_draft else None
@@ -137,9 +143,10 @@ def _require_fit(row: Letter, on: date) -> None:
 
 
 def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
-    """The reason for the trail: why what was found in a letter to a third party does not tell who asks.
+    """Check that a letter to a third party does not identify the requester, and return the reason for the audit trail.
 
-    Raises DomainError, ValidationError (the reason itself does).
+    The reason is `harmless` if the text matches the requester's name or address, otherwise "". Raises DomainError if
+    there is a match but no reason, and ValidationError if the reason itself identifies the requester.
     """
     if not letter.is_to_third_party:
         return ""
@@ -157,11 +164,14 @@ def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
 
 
 def _check_day(letter: Letter) -> None:
-    """The day of a letter fits what it tells of. Raises NothingToTell, OtherDay, ValidationError."""
+    """Check that the letter's date is consistent with the decision or step that it notifies.
+
+    Raises NothingToTell, OtherDay or ValidationError.
+    """
     if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
         raise NothingToTell
     require_transferred(letter)
-    is_correction = sending_effects.replaced_by(letter) is not None  # it bears its own day
+    is_correction = sending_effects.replaced_by(letter) is not None  # a correction has a date of its own
     if letter.kind == LetterKind.TRANSFER:
         _require_after_decision(letter)
     elif letter.follows_ruling and letter.appeal:
@@ -187,11 +197,14 @@ def _check_day(letter: Letter) -> None:
 
 
 def _require_tellable(letter: Letter, on: date, actor: Actor, *, checks_step: bool) -> None:
-    """`checks_step`: refuse also what the page of the told step would refuse about the letter's own day."""
+    """Raise unless the letter's date is valid and its subject still exists.
+
+    With `checks_step`, also raise the errors that recording the notification on the letter's date would raise.
+    """
     _check_day(letter)
     if is_of_earlier_term(letter.case, letter):
         raise NothingToTell
-    if letter.tells_draft_ruling or (letter.outcome and letter.outcome.is_draft):  # told only after its 決裁
+    if letter.tells_draft_ruling or (letter.outcome and letter.outcome.is_draft):  # notified only after its 決裁
         return
     if approval_bundles.why_early(letter):
         return
@@ -205,7 +218,10 @@ def _require_tellable(letter: Letter, on: date, actor: Actor, *, checks_step: bo
 
 
 def _require_day_of_first(letter: Letter) -> None:
-    """The periods of an appeal and of a 申出 run from a notice, so its writer repeats it under no other day."""
+    """Raise ValidationError if the same organ has already issued this notice under a different date.
+
+    The periods for an appeal and for an application (申出) run from the notice, so a repeat must keep its date.
+    """
     about = {"outcome": letter.outcome, "appeal": letter.appeal, "organ": letter.organ}
     same = prefetches.issued(letter.case, letter.kind, **about)
     if same and same[-1].paper_day != letter.paper_day:

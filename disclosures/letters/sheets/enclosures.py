@@ -1,4 +1,4 @@
-"""The form that goes out with a letter and comes back filled in: the 申出書 of a disclosure, a third party's 意見書."""
+"""The reply form enclosed with a letter: a requester's application (申出書) or a third party's opinion (意見書)."""
 
 from disclosures.cases.responsible_organs import is_outside_the_act
 from disclosures.cases.sheets.request_form import APPLICATION, OPINION, blank_form
@@ -14,7 +14,10 @@ from nerima_core.printing.prose.paste_cleanup import BAR
 
 
 def enclosure_of(letter: Letter) -> str:
-    """Which form goes with the letter; empty for none. The forms cite the Act, so the assembly has none."""
+    """Return the code of the reply form to enclose with the letter, or "" for none.
+
+    The forms cite the Act, so letters of the assembly (議会) have none.
+    """
     if letter.case.regime != Regime.ACT or is_outside_the_act(letter.case, letter.organ):
         return ""
     if letter.kind == LetterKind.THIRD_PARTY:
@@ -27,7 +30,7 @@ def enclosure_of(letter: Letter) -> str:
 
 
 def enclosure_html(letter: Letter, words: Words) -> str:
-    """The form with what the letter says of the case. Raises NoLayout."""
+    """Render the letter's enclosed reply form as HTML, prefilled with details from the letter. Raises NoLayout."""
     kind = enclosure_of(letter)
     texts = {section["key"]: section["text"] for section in words["sections"]}
     rows = [line.split(BAR) for line in texts.get("documents", "").splitlines()]

@@ -1,1 +1,1 @@
-"""The writes of 写しの作成."""
+"""Services that change a request's originals, redaction marks and copies (写しの作成)."""

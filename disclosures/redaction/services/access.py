@@ -1,4 +1,4 @@
-"""The document under its request's lock, and the log of who opened it."""
+"""Load a document with its request locked, and log who opens it."""
 
 from django.utils import timezone
 
@@ -9,7 +9,10 @@ from nerima_core.organization.models import User
 
 
 def reloaded(pk: int) -> Document:
-    """The document as it stands, its request kept from others until the transaction ends. Raises RowTakenBack."""
+    """Lock the document's request until the transaction ends, and return the freshly loaded document.
+
+    Raises RowTakenBack if the document was removed.
+    """
     cases = DisclosureRequest.objects.select_for_update(of=("self",)).select_related("key")
     case = cases.get(pk__in=Document.objects.filter(pk=pk).values("case"))
     document: Document | None = case.documents.standing().select_related("outcome").filter(pk=pk).first()
@@ -19,14 +22,21 @@ def reloaded(pk: int) -> Document:
 
 
 def locked(document: Document, actor: Actor, action: str) -> Document:
-    """The same for whoever may do `action` on it. Raises NotPermitted, RowTakenBack."""
+    """Lock the request, reload the document and check that `actor` may do `action`.
+
+    Raises NotPermitted or RowTakenBack.
+    """
     document = reloaded(document.pk)
     require(actor, action, document, document.case)
     return document
 
 
 def note_opening(document: Document, what: str, *, actor: User, action: str, is_daily: bool = False) -> None:
-    """閲覧履歴. `is_daily`: a row a day, for pages that are turned by the hundred."""
+    """Write an access log entry (閲覧履歴) for opening a document.
+
+    With `is_daily`, write at most one entry per user, purpose and day. This is for views that are loaded hundreds of
+    times.
+    """
     case, now = document.case, timezone.now()
     purpose = f"{what}（文書{document.position + 1}）"
     if is_daily:

@@ -1,4 +1,7 @@
-"""交付用の写し: handed in, burnt in by a job, approved or returned by a second person, and downloaded."""
+"""Services that submit, generate, approve, send back and download a redacted copy (交付用の写し).
+
+A background job generates the copy, and a second person approves it.
+"""
 
 import json
 from collections.abc import Callable
@@ -39,7 +42,7 @@ WAIVED = "写しの確認の方針により、別の職員の確認を省略"
 
 
 class Changed(DomainError):
-    """The copy is no longer the one that was handed in or looked at."""
+    """Raised when the redaction or the decision has changed since the copy was submitted or displayed."""
 
     def __init__(self) -> None:
         super().__init__(
@@ -48,7 +51,10 @@ class Changed(DomainError):
 
 
 def why_not_submittable(draft: Draft) -> str:
-    """A sentence for what the editor's own obstacles do not say; else empty."""
+    """Return a message if text extraction is running or the decision allows no copy; otherwise "".
+
+    The editor's own blockers (`Draft.obstacles`) are not checked here.
+    """
     if (reading := draft.job(READ)) and reading.is_unfinished:
         return "原本の文字を読み取っています。完了すると、写しを作成できます。"
     return draft.basis.obstacle
@@ -56,7 +62,10 @@ def why_not_submittable(draft: Draft) -> str:
 
 @transaction.atomic
 def submit_copy(document: Document, *, actor: User) -> None:
-    """確認の依頼: starts the job that makes the copy; twice is once. Raises DomainError."""
+    """Submit the redaction for checking (確認の依頼) by starting the job that generates the copy.
+
+    Submitting twice starts only one job. Raises DomainError.
+    """
     draft = Draft(locked(document, actor, "submit_copy"))
     if why := why_not_submittable(draft):
         raise DomainError(why)
@@ -69,11 +78,14 @@ def submit_copy(document: Document, *, actor: User) -> None:
 
 
 def burn_copy(document: Document, fingerprint: int, maker: User, report: Callable[[int, int], None]) -> None:
-    """Make and check the next version, unless anything has changed since the request. Raises Changed, UnfitCopy."""
+    """Generate, examine and store the next version of the document's redacted copy.
+
+    Raises Changed if the redaction does not match `fingerprint`, and UnfitCopy if the PDF has hidden content.
+    """
     draft = Draft(document)
     if draft.fingerprint != fingerprint:
         raise Changed
-    if draft.pending:  # by a job that was stopped after its commit
+    if draft.pending:  # already made by a job that was stopped after its commit
         return
     count = len(draft.included)
 
@@ -83,7 +95,8 @@ def burn_copy(document: Document, fingerprint: int, maker: User, report: Callabl
     compared: list[Compared] = []
     with progress.listening(stage(0)):
         pdf = burn(_sheets(document), compared.append)
-    # Its doubts are about marker pens. Our boxes have decoded to black, and any other dark area is the original's own.
+    # UNJUDGED findings are about marker pen. Our boxes are verified black, and any other dark area is from the
+    # original.
     if findings := [one for one in examine("交付用の写し", pdf, progress=stage(1)) if one.kind != Hidden.UNJUDGED]:
         raise UnfitCopy(findings)
     copy = _keep(document, fingerprint, pdf, json.dumps(dict(zip(draft.included, compared, strict=True))), maker)
@@ -94,9 +107,9 @@ def burn_copy(document: Document, fingerprint: int, maker: User, report: Callabl
 
 @transaction.atomic
 def approve_copy(document: Document, *, digest: str, actor: User, reasons: int) -> Copy:
-    """写しの承認 of the very file with this digest, whose page showed so many confirmed findings.
+    """Approve the copy whose file has `digest` (写しの承認).
 
-    Raises Changed, DomainError.
+    `reasons` is the number of confirmed findings that the page showed. Raises Changed or DomainError.
     """
     draft = Draft(locked(document, actor, "approve_copy"))
     copy = shown_copy(draft, digest)
@@ -120,7 +133,10 @@ def approve_copy(document: Document, *, digest: str, actor: User, reasons: int) 
 
 @transaction.atomic
 def return_copy(document: Document, *, digest: str, reason: str, actor: User) -> Copy:
-    """写しの差戻し, also of an approved one. The reason may name what was missed, so it is encrypted."""
+    """Send a copy back to its maker for correction (写しの差戻し), even if it was approved.
+
+    The reason is encrypted, because it may quote what was missed.
+    """
     draft = Draft(locked(document, actor, "return_copy"))
     copy = shown_copy(draft, digest)
     if not reason.strip():
@@ -132,7 +148,10 @@ def return_copy(document: Document, *, digest: str, reason: str, actor: User) ->
 
 
 def download_approved_copy(document: Document, *, actor: User) -> bytes:
-    """The PDF, only while it is approved and the decision in force discloses it. Raises DomainError."""
+    """Return the approved copy's PDF, and log the download.
+
+    Raises DomainError unless the copy is approved and the decision in force discloses the document.
+    """
     rules.require(actor, "download_approved_copy", document)
     draft = Draft(document)
     if (why := draft.why_not_deliverable()) or draft.copy is None:
@@ -143,7 +162,10 @@ def download_approved_copy(document: Document, *, actor: User) -> bytes:
 
 
 def download_handed_copy(document: Document, *, version: int | None, actor: User) -> bytes:
-    """The office's record of what it handed out, whatever was marked or ruled since. Raises DomainError."""
+    """Return the PDF of a copy version that was handed over, regardless of later marks or rulings; log the download.
+
+    Raises DomainError if that version was not handed over.
+    """
     rules.require(actor, "download_approved_copy", document)
     copy = next((one for one in Draft(document).handed if one.version == version), None)
     if copy is None:
@@ -154,14 +176,17 @@ def download_handed_copy(document: Document, *, version: int | None, actor: User
 
 
 def shown_copy(draft: Draft, digest: str) -> Copy:
-    """The current copy, if it is the file that a page showed. Raises Changed."""
+    """Return the document's current copy. Raises Changed unless its digest is `digest`, which the page showed."""
     if draft.pending is None or draft.pending.digest != digest:
         raise Changed
     return draft.pending
 
 
 def tell_checkers(draft: Draft, words: str, *, but: User | None = None, once: bool = False) -> None:
-    """Notify all who may approve the copy; `words` follow the request's name. `once`: not while the same is unread."""
+    """Notify every user who may approve the copy, except `but`. The message is the request's name followed by `words`.
+
+    With `once`, skip users who have the same message unread.
+    """
     text = f"開示等請求（{draft.case.number}）{words}"
     told = set(Notice.objects.filter(text=text, read_at=None).values_list("user", flat=True) if once else ())
     for user in holders([Role.OFFICE, Role.HEAD], timezone.localdate()):
@@ -202,7 +227,7 @@ def _keep(document: Document, fingerprint: int, pdf: bytes, comparison: str, mak
     copy.confirmations = draft.latest.confirmations if draft.latest else ""
     copy.full_clean()
     copy.save_as(maker, action="submit_copy")
-    if document.pages != copy.sheets:  # the letter computes the cost from it
+    if document.pages != copy.sheets:  # the letter computes the cost from the sheet count
         write(document, maker, "submit_copy", {"pages": copy.sheets}, {})
     tell_checkers(Draft(document), "の写しの確認を依頼されました。", but=maker)
     return copy

@@ -1,4 +1,4 @@
-"""One step in the editor: the rows that it changes, written together with what undoes it."""
+"""Apply an operation in the redaction editor together with its undo record, and undo it."""
 
 import json
 from collections.abc import Set
@@ -21,7 +21,7 @@ _TABLES: dict[str, Any] = {model.__name__: model for model in (Mark, OriginalPag
 
 
 class Overtaken(DomainError):
-    """The page was changed since it was shown."""
+    """Raised when a document's page was changed after the user loaded it."""
 
     default_message = (
         "このページは、表示した後に変更されたため、保存していません。最新の内容を確認して、もう一度操作してください。"
@@ -29,7 +29,7 @@ class Overtaken(DomainError):
 
 
 class AlreadyDecided(DomainError):
-    """The withheld parts belong to the decision."""
+    """Raised on an attempt to change the withheld parts of a document that is already decided."""
 
     default_message = (
         "この文書は決定済みのため、不開示部分は変更できません。通知の前は決定の取消しを、後は見直しをします。"
@@ -37,7 +37,10 @@ class AlreadyDecided(DomainError):
 
 
 class Edit:
-    """Locks the request; `save` writes what `set` and `add` were told. For use inside a transaction."""
+    """One undoable operation in the redaction editor. Creating it locks the request, so use it in a transaction.
+
+    Collect changes with `set` and `add`, then write them with `save`.
+    """
 
     def __init__(self, document: Document, actor: Actor, action: str) -> None:
         self.document, self.actor, self.action = locked(document, actor, action), actor, action
@@ -46,26 +49,29 @@ class Edit:
         self._changes: list[tuple[Any, dict[str, Any], dict[str, Any]]] = []
 
     def page(self, pk: int, lock: int | None = None) -> OriginalPage:
-        """Whoever only adds something overwrites nothing, and needs no `lock`. Raises Overtaken."""
+        """Return the document's page with this id. Raises Overtaken if it is gone or its version differs from `lock`.
+
+        An operation that only adds something overwrites nothing, so it need not pass `lock`.
+        """
         page = self._pages.get(pk) or pages_of(self.document).filter(pk=pk).first()
         if page is None or lock not in (None, page.lock):
             raise Overtaken
         return self._pages.setdefault(pk, page)
 
     def set(self, row: Any, **values: Any) -> None:
-        """Change a stored row."""
+        """Set `values` on an existing row, and queue the change for saving and undo."""
         before = {name: getattr(row, name) for name in values}
         if before != values:
             vars(row).update(values)
             self._changes.append((row, before, values))
 
     def add(self, row: Any, undone: dict[str, Any], **values: Any) -> None:
-        """Insert a row with `values`; an undo gives it the values `undone`."""
+        """Queue a new row with `values` for insertion. An undo gives it the values in `undone`."""
         vars(row).update(values)
         self._changes.append((row, undone, values))
 
     def save(self) -> None:
-        """Nothing where nothing has changed."""
+        """Write the queued changes and their undo record. Does nothing if there are no changes."""
         if not self._changes:
             return
         self.write()
@@ -75,7 +81,7 @@ class Edit:
         entry.save_as(self.actor, action=self.action)
 
     def write(self) -> None:
-        """The rows alone, the counts by which others notice the change, and what it means for finished copies."""
+        """Write the queued rows without an undo record, increase the pages' versions, and recheck finished copies."""
         copies = settled_copies(self.case)
         known = hidden_words(self.case) if copies or self.case.exposure_found_on else set()
         rows = [row for row, _, _ in self._changes]
@@ -93,7 +99,10 @@ class Edit:
             self._follow_marks(copies, known)
 
     def _follow_marks(self, copies: list[Copy], known: Set[tuple[str, str]]) -> None:
-        """Check the finished copies and the sent letters. `known` are the words that were withheld before the step."""
+        """Check finished copies and sent letters for newly withheld words.
+
+        `known` are those withheld before this edit.
+        """
         hidden = hidden_words(self.case) if copies or known else set()
         boxes = (row for row, _, after in self._changes if after.keys() & {"state", "content"})
         marked = {row.page_id for row in boxes if row.state == MarkState.ACCEPTED}
@@ -106,21 +115,21 @@ class Edit:
             raise AlreadyDecided
         for part in parts:
             part.store_as(self.actor, action=self.action)
-        self.case.lock += 1  # an open form of the documents would write the old parts back
+        self.case.lock += 1  # otherwise an open documents form would write the old parts back
         self.case.save_as(self.actor, action=self.action)
 
 
 def last_edit(document: Document, actor: Actor) -> RedactionEdit | None:
-    """What this person's undo would take back."""
+    """Return the actor's latest edit of the document that is not yet undone, or None."""
     found: RedactionEdit | None = document.edits.filter(user=actor.pk, is_undone=False).defer("changes").last()
     return found
 
 
 @transaction.atomic
 def undo_redaction(document: Document, *, edit: int, actor: Actor) -> int | None:
-    """元に戻す: one's own last step, unless somebody has changed the same since. Gives a page that it was on.
+    """Undo the actor's latest edit of the document (元に戻す), and return the id of an affected page, or None.
 
-    Raises Overtaken, AlreadyDecided, DomainError.
+    Raises Overtaken if `edit` is not that edit, DomainError if the same values were changed since, or AlreadyDecided.
     """
     undo = Edit(document, actor, "undo_redaction")
     entry = last_edit(undo.document, actor)

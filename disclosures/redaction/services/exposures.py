@@ -1,4 +1,4 @@
-"""Records that a withheld word has already gone out, and what the office did about it."""
+"""Record that a withheld word has already been sent out, and what the office did about it."""
 
 from collections.abc import Collection, Iterable
 from datetime import date
@@ -31,10 +31,10 @@ def record_exposures(
     in_copies: Iterable[Exposure] = (),
     released: Collection[str] = (),
 ) -> None:
-    """Compare the locked request's sent letters with what it now withholds, and store what is new.
+    """Store any new exposures of withheld words in the request's sent letters or in `in_copies`.
 
-    A pending exposure lapses only when its word is among the `released`, whose box was just taken off.
-    Renaming the document or removing its original does not call the letter back.
+    The caller must have locked the request. A pending exposure is dropped only if its word is among the `released`
+    words, whose box was just removed. Renaming the document or removing its original does not recall the letter.
     """
     stored = Exposures.of(case)
     kept = [entry for entry in stored.pending if not any(_is_part(entry.word, word) for word in released)]
@@ -54,9 +54,9 @@ def _is_part(part: str, word: str) -> bool:
 def settle_exposures(
     case: DisclosureRequest, *, settlement: str, text: str, seen: int, on: date, actor: Actor
 ) -> DisclosureRequest:
-    """End the task, and enter what was done in 対応記録. `seen` is how many exposures the page showed.
+    """Mark the request's pending exposures as resolved, and record the action taken in a case note (対応記録).
 
-    Raises DomainError, ValidationError.
+    `seen` is the number of exposures that the page showed. Raises DomainError or ValidationError.
     """
     case = locked(case, actor, SETTLE)
     stored = Exposures.of(case)

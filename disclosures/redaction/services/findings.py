@@ -1,4 +1,4 @@
-"""What follows from a finding of the comparison: it is confirmed or disclosed, or it reopens an approved copy."""
+"""Act on the findings from comparing a copy with its original: accept them, disclose their text, or reopen the copy."""
 
 import json
 from collections.abc import Collection, Sequence
@@ -29,9 +29,10 @@ _ACTION = "confirm_findings"
 def confirm_findings(
     document: Document, *, digest: str, codes: Collection[str], reason: str, adds_page: bool, actor: User
 ) -> None:
-    """照合結果の確認: they stay for `reason`, or their texts become one more original, blacked out like any.
+    """Accept the copy's findings with these `codes` for `reason` (照合結果の確認).
 
-    An approved copy waits for its approval again. Raises Changed, DomainError, ValidationError.
+    With `adds_page`, their texts are instead attached as an extra original, to be redacted like any other. Otherwise an
+    approved copy needs approval again. Raises Changed, DomainError or ValidationError.
     """
     draft = Draft(locked(document, actor, _ACTION))
     copy, original = shown_copy(draft, digest), None
@@ -52,7 +53,7 @@ def confirm_findings(
 
 
 def settled_copies(case: DisclosureRequest) -> list[Copy]:
-    """Those that a new mark may concern: approved, or handed out."""
+    """Return the request's copies that are approved or handed over, which a new mark may affect."""
     rows = case.copies.filter(Q(state=CopyState.APPROVED) | HANDED).distinct()
     return list(rows.select_related("document__outcome"))
 
@@ -60,9 +61,9 @@ def settled_copies(case: DisclosureRequest) -> list[Copy]:
 def follow_new_marks(
     copies: Sequence[Copy], words: Collection[tuple[str, str]], marked: Collection[int], actor: Actor, action: str
 ) -> list[Exposure]:
-    """Reopen the copies that show the newly withheld `words`, and return what the copies that have left show.
+    """Reopen the approved copies that new marks affect, and return the exposures in copies already handed over.
 
-    `marked` are the keys of the pages that got a new box.
+    `words` are the newly withheld words, and `marked` the ids of the pages that got a new box.
     """
     exposures = []
     for copy in copies:

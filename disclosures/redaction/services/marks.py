@@ -1,7 +1,7 @@
-"""墨塗り: boxes are added, moved, accepted and rejected; pages are turned, left out and checked.
+"""Services that add, move, accept and reject redaction marks (墨塗り), and rotate, exclude and check pages.
 
-`page` is a page's key, `lock` its count as it was shown, `part` the key of a withheld part. Each service is one step of
-undo, and raises NotPermitted, Overtaken, or a DomainError that says what is wrong.
+`page` is a page's id, `lock` the page version that the user saw, and `part` the key of a withheld part. Each service is
+one undo step, and raises NotPermitted, Overtaken, or a DomainError that explains the problem.
 """
 
 from collections.abc import Collection, Sequence
@@ -30,7 +30,7 @@ _MARGIN = 0.5  # points around selected characters
 
 @transaction.atomic
 def add_mark(document: Document, *, page: int, box: Box, turn: int, part: int | None, actor: Actor) -> None:
-    """墨塗りの追加: `box` as it was seen under `turn`."""
+    """Add a redaction box to a page. `box` is positioned on the page as displayed with the rotation `turn`."""
     edit = Edit(document, actor, "add_mark")
     row = edit.page(page)
     _cover(edit, row, [_boxed(row, box, turn)], part)
@@ -39,7 +39,7 @@ def add_mark(document: Document, *, page: int, box: Box, turn: int, part: int | 
 
 @transaction.atomic
 def mark_whole_page(document: Document, *, page: int, part: int | None, actor: Actor) -> None:
-    """ページ全体の墨塗り."""
+    """Black out a whole page under the withheld part `part`."""
     edit = Edit(document, actor, "mark_whole_page")
     row = edit.page(page)
     boxes = [Box(0, 0, *size_of(row))]
@@ -52,7 +52,10 @@ def mark_whole_page(document: Document, *, page: int, part: int | None, actor: A
 def mark_characters(
     document: Document, *, page: int, reading: int, first: int, last: int, part: int | None, actor: Actor
 ) -> None:
-    """The characters from `first` to `last`, as `characters_of` counted them in the text file `reading`."""
+    """Black out a page's characters from index `first` to `last` inclusive, as numbered by `characters_of`.
+
+    `reading` is the id of the extracted text file that the indexes refer to.
+    """
     edit = Edit(document, actor, "mark_characters")
     row = edit.page(page)
     if row.text_file_id != reading:
@@ -66,10 +69,10 @@ def mark_characters(
 
 
 def mark_words(document: Document, *, words: str, hits: Collection[str], part: int | None, actor: Actor) -> int:
-    """同じ語句の墨塗り: those of its places that were chosen from their context. Gives how many."""
+    """Black out the occurrences of `words` whose codes are in `hits`, and return how many there were."""
     rules.require(actor, "mark_words", document)
-    found = [one for one in hits_in(document, words) if one.code in hits]  # read before the lock is held
-    if len(found) != len(set(hits)):  # what a near match withholds is the words, not their misreading
+    found = [one for one in hits_in(document, words) if one.code in hits]  # search before taking the lock
+    if len(found) != len(set(hits)):  # a near match withholds the searched words, not the OCR's misreading
         near = (one for one in near_hits_in(document, words) if one.code in hits)
         found += [one._replace(content=one.content._replace(text=words)) for one in near]
     if len(found) != len(set(hits)):
@@ -84,7 +87,9 @@ def mark_words(document: Document, *, words: str, hits: Collection[str], part: i
 
 @transaction.atomic
 def mark_findings(document: Document, *, digest: str, cover: Collection[str], part: int | None, actor: User) -> int:
-    """指摘箇所の墨塗り: boxes over the findings with these codes, and the next copy is made. Gives how many."""
+    """Black out the copy's findings whose codes are in `cover`, start generating a new copy, and return
+    their number.
+    """
     edit = Edit(document, actor, "mark_findings")
     shown_copy(edit.draft, digest)
     chosen = [one for one in edit.draft.findings if one.code in cover and one.can_be_covered]
@@ -99,7 +104,7 @@ def mark_findings(document: Document, *, digest: str, cover: Collection[str], pa
 
 @transaction.atomic
 def move_mark(document: Document, *, page: int, lock: int, mark: int, box: Box, actor: Actor) -> None:
-    """墨塗りの位置と大きさの変更."""
+    """Move or resize an accepted redaction mark to `box`."""
     edit = Edit(document, actor, "move_mark")
     row = edit.page(page, lock)
     moved = row.marks.filter(pk=mark, state=MarkState.ACCEPTED).first()
@@ -120,9 +125,10 @@ def accept_marks(
     part: int | None,
     actor: Actor,
 ) -> None:
-    """採用: `marks`, or all that were left by the `former` part, belong to `part` from now on.
+    """Accept `marks`, or all marks left by the changed part `former`, as redactions of the withheld part `part`.
 
-    A suggestion in another document gets the part of the same wording and ground, and waits on where there is none.
+    A suggestion in another document gets that document's part with the same wording and ground. If there is none, it
+    stays undecided.
     """
     edit = Edit(document, actor, "accept_marks")
     _require_part(edit, part)
@@ -142,7 +148,10 @@ def accept_marks(
 def reject_marks(
     document: Document, *, page: int, lock: int, marks: Collection[int], former: int | None, actor: Actor
 ) -> None:
-    """除外, 解除. The checker is shown what was suggested, or hidden under a former part; one's own box just goes."""
+    """Reject `marks`, or all marks left by the changed part `former`, so that they are not blacked out.
+
+    Suggestions and marks of a changed part stay visible to the checker as rejected. A hand-drawn box is simply deleted.
+    """
     edit = Edit(document, actor, "reject_marks")
     for mark in _chosen(edit, page, lock, marks, former):
         is_own = mark.state == MarkState.ACCEPTED and not mark.is_suggested and mark.part_key not in edit.draft.orphans
@@ -152,7 +161,7 @@ def reject_marks(
 
 @transaction.atomic
 def edit_original_page(document: Document, *, page: int, lock: int, values: dict[str, Any], actor: Actor) -> None:
-    """ページの回転、対象外、色、確認: `values` of `turn`, `is_excluded`, `tone` and `is_checked`."""
+    """Change a page's settings. `values` may have `turn`, `is_excluded`, `tone` and `is_checked`."""
     edit = Edit(document, actor, "edit_original_page")
     row = edit.page(page, lock)
     if values.get("is_checked"):
@@ -165,7 +174,7 @@ def edit_original_page(document: Document, *, page: int, lock: int, values: dict
 
 
 def characters_of(page: OriginalPage) -> list[Character]:
-    """In the order of reading; none of a page that was not read."""
+    """Return a page's extracted characters in reading order, or [] if its text was not extracted."""
     return [one for _, text in storage.texts_of([page]) for one in text.characters]
 
 
@@ -180,7 +189,10 @@ def _require_part(edit: Edit, part: int | None) -> None:
 
 
 def _cover(edit: Edit, page: OriginalPage, contents: Sequence[Content], part: int | None) -> None:
-    """Add marks. What was suggested under one is accepted with it, and the same box twice is one mark."""
+    """Add an accepted mark for each of `contents`, and accept the suggestions that it covers.
+
+    Duplicates are skipped.
+    """
     _require_part(edit, part)
     if page.is_excluded:
         raise DomainError("対象外のページには、墨塗りはできません。先に「対象に戻す」を押してください。")
@@ -197,7 +209,10 @@ def _cover(edit: Edit, page: OriginalPage, contents: Sequence[Content], part: in
 
 
 def _holds(boxes: Sequence[Box], others: Sequence[Box]) -> bool:
-    """Wholly, but for the rounding of stored boxes: what was asked to be black must be black."""
+    """Return whether each of `others` lies entirely within one of `boxes`, allowing only for rounding.
+
+    The test is strict because everything that the user selected must be black.
+    """
     return all(
         any(max(a.left - b.left, a.top - b.top, b.right - a.right, b.bottom - a.bottom) < 0.01 for a in boxes)
         for b in others
@@ -205,7 +220,10 @@ def _holds(boxes: Sequence[Box], others: Sequence[Box]) -> bool:
 
 
 def _chosen(edit: Edit, page: int, lock: int, pks: Collection[int], former: int | None) -> list[Mark]:
-    """Of the request's other pages, which the lock does not guard, only suggestions that still wait."""
+    """Return the marks to act on: those with the ids `pks`, or all those left by the changed part `former`.
+
+    `lock` guards only one page, so marks on other pages must still be undecided suggestions, or Overtaken is raised.
+    """
     edit.page(page, lock)
     if former is not None:
         if former not in edit.draft.orphans:

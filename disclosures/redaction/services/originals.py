@@ -1,4 +1,4 @@
-"""原本の添付と取消し, and the start of their reading."""
+"""Services that attach and remove a document's original files (原本), and start extracting their text."""
 
 from math import ceil
 
@@ -29,9 +29,10 @@ from nerima_core.organization.models import User
 
 
 def attach_original(document: Document, *, name: str, content: bytes, actor: Actor) -> Original:
-    """原本の添付. The file is examined before any lock is held; a person's upload is then read as a job.
+    """Attach an uploaded file to the document as an original (原本の添付).
 
-    Raises NotPermitted, FileRefused.
+    The file is examined before any lock is taken. For a user's upload, a job then extracts the text. Raises
+    NotPermitted or FileRefused.
     """
     rules.require(actor, "attach_original", document)
     name = plain_name(name)
@@ -40,7 +41,10 @@ def attach_original(document: Document, *, name: str, content: bytes, actor: Act
 
 @transaction.atomic
 def attach_examined(document: Document, name: str, content: bytes, sizes: list[Size], actor: Actor) -> Original:
-    """Attach a file whose `sizes` have come from `page_sizes`. Raises NotPermitted, FileRefused."""
+    """Attach an already examined file as an original. `sizes` comes from `page_sizes`.
+
+    Raises NotPermitted or FileRefused.
+    """
     action = "attach_original"
     document = locked(document, actor, action)
     case, digest = document.case, digest_of(content)
@@ -68,7 +72,10 @@ def attach_examined(document: Document, name: str, content: bytes, sizes: list[S
 
 @transaction.atomic
 def remove_original(document: Document, *, original: int, reason: str, actor: Actor) -> Original:
-    """原本の取消し. Its content is destroyed at once: it may be somebody else's record. Raises DomainError."""
+    """Remove an original (原本の取消し), and destroy its content at once, since it may be somebody else's record.
+
+    Raises DomainError.
+    """
     action = "remove_original"
     document = locked(document, actor, action)
     row: Original | None = document.originals.standing().filter(pk=original).first()
@@ -82,14 +89,14 @@ def remove_original(document: Document, *, original: int, reason: str, actor: Ac
     if is_in_work and not rules.may(actor, "edit_redaction"):
         raise DomainError("この原本は、墨塗りの作業中です。取消しは、請求の担当者に依頼してください。")
     take_back(row, actor, action, reason)
-    texts = OriginalPage.history.filter(original=row.pk).values("text_file")  # of earlier readings too
+    texts = OriginalPage.history.filter(original=row.pk).values("text_file")  # including those of earlier extractions
     storage.discard(StoredFile.objects.filter(Q(pk=row.file_id) | Q(pk__in=texts)), action="discard_file", actor=actor)
     return row
 
 
 @transaction.atomic
 def read_originals(document: Document, *, page: int | None, actor: User) -> None:
-    """文字の再読取り of `page` as it is turned now, and of all pages that were not read."""
+    """Start extracting text again from `page`, at its current rotation, and from all pages that could not be read."""
     document = locked(document, actor, "read_originals")
     pages = list(pages_of(document).filter(Q(pk=page) | Q(reading=Reading.UNREAD)))
     for row in pages:
@@ -99,7 +106,7 @@ def read_originals(document: Document, *, page: int | None, actor: User) -> None
 
 
 def _start_reading(document: Document, actor: User) -> None:
-    """A job that still waits will find the new pages too."""
+    """Start the text extraction job, unless one is already queued, which will also pick up the new pages."""
     last = Draft(document).job(READ)
     if last is None or last.state != JobState.WAITING:
         title = f"原本の読取り（{document.case.number}）"

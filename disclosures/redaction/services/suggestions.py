@@ -1,6 +1,6 @@
-"""The job that draws and reads a document's new pages, and suggests what to black out.
+"""The job that renders a document's new pages, extracts their text, and suggests what to black out.
 
-It decides nothing itself, but repeats what the clerk has decided about a word throughout the request.
+It makes no decisions of its own, but applies the clerk's earlier decision on a word throughout the request.
 """
 
 from collections import defaultdict
@@ -38,7 +38,10 @@ _BATCH = 10  # pages that are saved together, and whose texts share a file
 
 
 def read_waiting_pages(document: Document, report: Callable[[int, int], None]) -> None:
-    """Batch by batch, so that the clerk can begin and a stopped job goes on where it was."""
+    """Extract the text of the document's unprocessed pages, and create redaction suggestions for them.
+
+    Pages are saved in batches, so that the clerk can start early and an interrupted job can resume.
+    """
     known = _known(document.case)
     waiting = list(pages_of(document).filter(reading=Reading.WAITING).select_related("original__file"))
     done = 0
@@ -50,7 +53,7 @@ def read_waiting_pages(document: Document, report: Callable[[int, int], None]) -
             _keep(document, dict(zip((page.pk for page in batch), texts, strict=True)), suggest(texts, known))
             report(done := done + len(batch), len(waiting))
     read = list(storage.texts_of(pages_of(document)))
-    if len({page.text_file_id for page, _ in read}) > 1:  # a name that one batch has found, in all the others
+    if len({page.text_file_id for page, _ in read}) > 1:  # look for each batch's names in the others
         found = suggest([text for _, text in read], known)
         with transaction.atomic():
             _suggest(reloaded(document.pk), {page.pk: text for page, text in read}, found)
@@ -84,7 +87,7 @@ def _keep(document: Document, texts: dict[int, PageText], found: Sequence[Sugges
 
 
 def _suggest(document: Document, texts: dict[int, PageText], found: Sequence[Suggestion]) -> None:
-    """Only where no mark says the same yet, so that nobody decides a place twice."""
+    """Create a mark for each suggestion that no existing mark covers, so that nobody decides on a place twice."""
     case, order = document.case, list(texts)
     pages = pages_of(document).in_bulk(order)
     there: dict[int, list[Content]] = {pk: [] for pk in pages}
@@ -97,7 +100,7 @@ def _suggest(document: Document, texts: dict[int, PageText], found: Sequence[Sug
         if pk in pages and not any(covers(other.boxes, one.boxes) for other in there[pk]):
             kind = one.note if one.note in DOUBTS else "・".join(filter(None, (str(one.kind.label), one.note)))
             columns = Content(one.boxes, one.text, one.before, one.after, kind, one.reading).columns(case.key)
-            if one.note in DOUBTS and columns["words_key"]:  # to reject 山田 of 山田工業 is not to reject 山田さん
+            if one.note in DOUBTS and columns["words_key"]:  # rejecting 山田 in 山田工業 must not reject 山田さん
                 columns["words_key"] = keyed(case.key, "doubtful", columns["words_key"])
             marks.append(Mark(case=case, page=pages[pk], state=MarkState.SUGGESTED, is_suggested=True, **columns))
     _repeat_decisions(document, marks)
@@ -109,7 +112,7 @@ def _suggest(document: Document, texts: dict[int, PageText], found: Sequence[Sug
 
 
 def _repeat_decisions(document: Document, marks: Sequence[Mark]) -> None:
-    """Of the words that are decided alike wherever the request has them so far."""
+    """Accept or reject each new mark whose text has been decided the same way everywhere else in the request."""
     rows = marks_in(document.case).filter(words_key__in={mark.words_key for mark in marks}).order_by()
     parts = same_parts(document, document.case.documents.all())
     decided = defaultdict(set)
@@ -123,7 +126,10 @@ def _repeat_decisions(document: Document, marks: Sequence[Mark]) -> None:
 
 
 def _known(case: DisclosureRequest) -> Known:
-    """The people of the request, and the municipality's own."""
+    """Return the personal details already known for a request, as input for redaction suggestions.
+
+    They are those of the requester, the staff, the municipality and third parties, plus the words already withheld.
+    """
     ours = municipality.current()
     others: list[ThirdParty | AppealParty] = [*case.third_parties.standing(), *case.appeal_parties.standing()]
     return Known(

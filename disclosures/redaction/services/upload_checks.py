@@ -1,6 +1,7 @@
-"""墨塗りの検査 and 交付用の写し on the page: at once where that takes a moment, else as a job.
+"""Check an uploaded PDF for hidden content (墨塗りの検査), and flatten it into a copy for the requester.
 
-The PDF, the findings and the copy lie in a private folder; job, notice and mail name neither the file nor its content.
+A quick check runs within the HTTP request, and anything slower runs as a job. The PDF, the findings and the copy are
+stored in a private folder. Jobs, notices and mail mention neither the file's name nor its content.
 """
 
 from dataclasses import asdict, dataclass
@@ -31,7 +32,10 @@ _ANONYMOUS = "選択したPDF"
 
 @dataclass(frozen=True)
 class Check:
-    """A check: its findings, or the job that will have them; `folder` holds the PDF unless it was fit at once."""
+    """The result of checking an uploaded PDF: its findings, or None and the job that will produce them.
+
+    `folder` contains the PDF, and is None if the PDF passed immediately.
+    """
 
     name: str
     findings: list[Finding] | None
@@ -41,13 +45,16 @@ class Check:
 
 
 def register_jobs() -> None:
-    """Called while the applications start."""
+    """Register the jobs that check and flatten an uploaded PDF. Called at startup."""
     jobs.register(CHECK, _work_check, name="墨塗りの検査", repeatable=True, cancellable=True, interactive=True)
     jobs.register(FLATTEN, _work_flatten, name="交付用の写しの作成", repeatable=True, cancellable=True)
 
 
 def check_redaction(name: str, content: bytes, *, most_pages: int, actor: User) -> Check:
-    """墨塗りの検査. Raises NotPermitted, FileRefused."""
+    """Check an uploaded PDF for hidden content (墨塗りの検査), starting a job if that takes too long.
+
+    Raises NotPermitted or FileRefused.
+    """
     rules.require_action(actor, "check_redaction")
     try:
         seconds = settings.REQUEST_WORK_SECONDS
@@ -69,21 +76,24 @@ def check_redaction(name: str, content: bytes, *, most_pages: int, actor: User) 
 
 
 def read_check(folder: PrivateFolder) -> Check:
-    """What the folder holds so far."""
+    """Return the check stored in `folder`. Its `findings` is None while the job has not finished."""
     kept = folder.read_json("findings")
     findings = None if kept is None else [_finding(**one) for one in kept]
     return Check(folder.read_json("name"), findings, folder, copy_pages=folder.read_json("pages") or 0)
 
 
 def flatten_copy(folder: PrivateFolder, *, colour: bool, mono: bool, actor: User) -> Job:
-    """交付用の写しの作成: begins the job. Raises NotPermitted."""
+    """Start the job that flattens the folder's PDF into a copy for the requester. Raises NotPermitted."""
     rules.require_action(actor, "flatten_copy")
-    folder.write_json("pages", 0)  # an earlier copy is no longer the one that was looked at
+    folder.write_json("pages", 0)  # invalidate any earlier copy
     return _start(FLATTEN, "交付用の写しの作成", folder, actor, colour=colour, mono=mono)
 
 
 def download_copy(folder: PrivateFolder, *, actor: User) -> bytes:
-    """The copy, which 開示の実施 takes without a second check. Raises NotPermitted, Expired."""
+    """Return the flattened PDF, and register it so that a disclosure (開示の実施) accepts it without another check.
+
+    Raises NotPermitted or Expired.
+    """
     rules.require_action(actor, "view_redaction")
     content = _required(folder, "copy")
     note_fit(content)

@@ -1,4 +1,7 @@
-"""不開示部分 from the editor: the same rows that 対象文書の編集 types, until the document is decided."""
+"""Add, edit and remove withheld parts (不開示部分) from the redaction editor, until the document is decided.
+
+These are the same rows that the documents form (対象文書の編集) edits.
+"""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -15,7 +18,7 @@ from nerima_core.history.write_context import Actor
 
 @transaction.atomic
 def add_withheld_part(document: Document, *, held: Held, actor: Actor) -> int:
-    """不開示部分の追加; gives its key. Raises AlreadyDecided, ValidationError."""
+    """Add a withheld part to the document, and return its key. Raises AlreadyDecided or ValidationError."""
     edit = Edit(document, actor, "add_withheld_part")
     key, values = _checked(edit, held, None)
     last = edit.document.withholdings.standing().last()
@@ -27,7 +30,10 @@ def add_withheld_part(document: Document, *, held: Held, actor: Actor) -> int:
 
 @transaction.atomic
 def edit_withheld_part(document: Document, *, row: int, seen: int, held: Held, actor: Actor) -> int:
-    """不開示部分の編集; its marks go with it. `seen`: the `version_of` the part that the form showed."""
+    """Update a withheld part, keep its marks attached, and return its new key.
+
+    `seen` is the `version_of` value that the form showed.
+    """
     edit = Edit(document, actor, "edit_withheld_part")
     part = _part(edit, row)
     if seen != version_of(edit.document, part):
@@ -43,7 +49,7 @@ def edit_withheld_part(document: Document, *, row: int, seen: int, held: Held, a
 
 @transaction.atomic
 def remove_withheld_part(document: Document, *, row: int, actor: Actor) -> None:
-    """不開示部分の削除. Its marks stay until each is given to another part or rejected."""
+    """Remove a withheld part. Its marks remain until each is assigned to another part or rejected."""
     edit = Edit(document, actor, "remove_withheld_part")
     _part(edit, row)
     edit.set(Withholding.objects.get(pk=row), is_removed=True)
@@ -51,7 +57,7 @@ def remove_withheld_part(document: Document, *, row: int, actor: Actor) -> None:
 
 
 def version_of(document: Document, part: WithheldPart) -> int:
-    """Changes with all that the form shows."""
+    """Return a digest of a withheld part's wording, reason and ground, for detecting concurrent edits."""
     return part_key(document, f"{part.text}\n{part.reason}", part.ground)
 
 
@@ -65,7 +71,7 @@ def _part(edit: Edit, row: int) -> WithheldPart:
 
 
 def _checked(edit: Edit, held: Held, old: WithheldPart | None) -> tuple[int, dict[str, object]]:
-    """The key of what was typed, and the columns that say it."""
+    """Validate an entered withheld part, and return its key and its encrypted field values."""
     for field, text in (("part", held.part), ("reason", held.reason)):
         if found := HiddenWords(edit.case).in_text(text):
             message = (

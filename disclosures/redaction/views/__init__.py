@@ -1,1 +1,1 @@
-"""The pages of 写しの作成."""
+"""Views for making and checking redacted copies (写しの作成)."""

@@ -1,4 +1,4 @@
-"""The document of a page, and the way to it."""
+"""Helpers shared by the redaction views: document lookup, breadcrumbs and a base form view."""
 
 from typing import Any
 
@@ -12,7 +12,10 @@ from nerima_core.organization import rules
 
 
 def find_document(request: Any, action: str, pk: int) -> Document:
-    """Http404 out of sight, NotPermitted where `action` is not theirs on it, CaseKeyErased."""
+    """Return the document with this id, checking that the user may do `action` on it.
+
+    Raises Http404 if it is not visible to the user, NotPermitted, or CaseKeyErased if the request was erased.
+    """
     rows = Document.objects.standing().select_related("case__key", "outcome", "referral")
     document: Document = find_open(request, rows, action, pk)
     if document.case.erased_on is not None:
@@ -21,7 +24,7 @@ def find_document(request: Any, action: str, pk: int) -> Document:
 
 
 def way_to(request: Any, document: Document) -> list[str]:
-    """The breadcrumbs above a document: the office comes from the request, a department from its referral."""
+    """Return the breadcrumbs above a document: via the request for the office, via the referral for a department."""
     case, referral = document.case, document.referral
     if rules.may(request.user, "view_request_outcome"):
         return ["開示等請求", reverse("request_list"), case.number, case.get_absolute_url()]
@@ -31,14 +34,14 @@ def way_to(request: Any, document: Document) -> list[str]:
 
 
 def page_context(request: HttpRequest, document: Document) -> dict[str, Any]:
-    """What all pages of a document show."""
+    """Return the template context common to a document's pages: the document, its title and the breadcrumbs."""
     way = way_to(request, document)
     title, url = document.opened("title"), document.get_absolute_url()
     return {"document": document, "title": title, "way": way, "way_below": [*way, "原本と写し", url]}
 
 
 class DocumentFormView(RequestFormView):
-    """A form about a document."""
+    """Base view for a form about one document of a request."""
 
     def get_object(self) -> Any:
         return find_document(self.request, self.url_name, self.kwargs["pk"])

@@ -1,4 +1,4 @@
-"""写しの確認: the finished pages beside the originals, their approval, and the PDF."""
+"""Views for checking a redacted copy against its original (写しの確認), approving it and downloading it."""
 
 from typing import Any
 
@@ -36,7 +36,7 @@ _ACTIONS = [
 @confidential
 @require_GET
 def view_copy(request: Any, pk: int) -> HttpResponse:
-    """The current copy, or why there is none."""
+    """Show the page for checking the document's current copy, or the reason why there is no copy."""
     return _page(request, find_document(request, "view_copy", pk))
 
 
@@ -76,7 +76,7 @@ class CopyFormView(DocumentFormView):
 
 
 class OnCopyPageView(CopyFormView):
-    """Its form is on the page of the copy, which also shows a refusal."""
+    """Base view for a POST-only form on the copy check page. Errors are shown by rendering that page again."""
 
     http_method_names = ["post"]
 
@@ -133,7 +133,10 @@ class ReturnCopyView(CopyFormView):
 @confidential
 @require_GET
 def copy_picture(request: Any, pk: int, number: int) -> HttpResponse:
-    """One page, drawn from the very PDF that is approved. `?version=` keeps a later one from taking its place."""
+    """Serve one page of the current copy as a PNG, rendered from the actual PDF that is to be approved.
+
+    If `?version=` is not the current version, respond with 404 rather than show a later copy.
+    """
     document = find_document(request, "copy_picture", pk)
     copy = Draft(document).pending
     if copy is None or not 1 <= number <= copy.sheets or request.GET.get("version") not in (None, str(copy.version)):
@@ -145,7 +148,10 @@ def copy_picture(request: Any, pk: int, number: int) -> HttpResponse:
 @confidential
 @require_GET
 def download_approved_copy(request: Any, pk: int) -> HttpResponse:
-    """No draft can be downloaded."""
+    """Download the approved copy's PDF or, with `?handed=`, a version that was handed over.
+
+    Never an unapproved copy.
+    """
     document = find_document(request, "download_approved_copy", pk)
     if "handed" in request.GET:
         content = services.download_handed_copy(document, version=parse_pk(request.GET["handed"]), actor=request.user)

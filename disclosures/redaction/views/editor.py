@@ -1,4 +1,4 @@
-"""墨塗り: one page of a document with its marks. Each change is a form of its own, which leads back to the editor."""
+"""Views of the redaction editor (墨塗り). Each change is posted as its own form, and redirects back to the editor."""
 
 from typing import Any
 
@@ -26,7 +26,10 @@ from nerima_core.organization import rules
 
 
 def editor_url(document: Document, place: int | None = None, part: int | None = None) -> str:
-    """Numbers only: a URL holds no word of the record."""
+    """Return the redaction editor's URL for a page position and withheld part.
+
+    It has only numbers, never record text.
+    """
     query = {name: value for name, value in (("page", place), ("part", part)) if value}
     return reverse("edit_redaction", args=[document.pk], query=query)
 
@@ -34,7 +37,10 @@ def editor_url(document: Document, place: int | None = None, part: int | None = 
 @confidential
 @require_GET
 def edit_redaction(request: Any, pk: int) -> HttpResponse:
-    """`?page=` is a page's place, `?mark=` the selected mark, `?part=` the part that new marks get."""
+    """Show the redaction editor for one page of a document.
+
+    `?page=` is the page's position, `?mark=` the selected mark, and `?part=` the withheld part for new marks.
+    """
     draft = Draft(find_document(request, "edit_redaction", pk))
     if not draft.leaves:
         return htmx_redirect(request, draft.document)
@@ -72,7 +78,10 @@ def _editor(request: Any, screen: Screen, refused: Any = None) -> HttpResponse:
 @confidential
 @require_GET
 def page_characters(request: Any, pk: int, row: int) -> HttpResponse:
-    """For the script that selects characters: [text, left, top, right, bottom, line] on the turned page."""
+    """Return a page's characters as JSON for the selection script.
+
+    Each is [text, left, top, right, bottom, line], positioned on the rotated page.
+    """
     document = find_document(request, "page_characters", pk)
     page = get_object_or_404(pages_of(document), pk=row)
     note_opening(document, "原本の閲覧", actor=request.user, action="page_characters", is_daily=True)
@@ -81,7 +90,7 @@ def page_characters(request: Any, pk: int, row: int) -> HttpResponse:
 
 
 class EditorStepView(DocumentFormView):
-    """A change from the editor, which also shows a refusal."""
+    """Base view for a POST-only change in the redaction editor. Errors are shown by rendering the editor again."""
 
     http_method_names = ["post"]
     success_message = ""
@@ -93,7 +102,7 @@ class EditorStepView(DocumentFormView):
         return next((leaf.place for leaf in draft.leaves if leaf.pk == (page or self._sent("page"))), None)
 
     def next_place(self, draft: Draft, result: Any) -> int | None:
-        """The page that is shown afterwards."""
+        """Return the position of the page that the editor shows after this change."""
         return self._place(draft, result)
 
     def get_next_url(self, result: Any) -> str:
@@ -128,7 +137,7 @@ class MoveMarkView(EditorStepView):
     service = marks.move_mark
 
     def get_next_url(self, result: Any) -> str:
-        """The mark stays selected, to be moved again."""
+        # Keep the mark selected, so that it can be moved again.
         return f"{super().get_next_url(result)}&mark={self._sent('mark')}"
 
 
@@ -147,7 +156,7 @@ class EditOriginalPageView(EditorStepView):
     service = marks.edit_original_page
 
     def next_place(self, draft: Draft, result: Any) -> int | None:
-        """After a check the next page that has none."""
+        """Return the next unchecked page's position after a page is marked as checked; otherwise the current page's."""
         here = self._place(draft, None) or 0
         left = [leaf.place for leaf in draft.included.values() if not leaf.is_checked]
         if self.request.POST["change"] != "check" or not left:

@@ -1,4 +1,4 @@
-"""The page on which the office says what it did about withheld words that had gone out."""
+"""The page on which the office records its response to withheld words that were already sent out."""
 
 from typing import Any
 

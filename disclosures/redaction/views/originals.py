@@ -1,4 +1,4 @@
-"""原本と写し: a document's files, for the office and for the department that holds it."""
+"""Views that list, attach, remove and serve a document's originals, for the office and the document's department."""
 
 from typing import Any
 
@@ -28,7 +28,7 @@ _ACTIONS = ["attach_original", "remove_original", "edit_redaction", "view_copy",
 @confidential
 @require_GET
 def view_document(request: Any, pk: int) -> HttpResponse:
-    """The files, and the form for one more."""
+    """Show a document's original files and the form for attaching another."""
     document = find_document(request, "view_document", pk)
     draft = Draft(document)
     originals = document.case.originals.standing().filter(document=document)
@@ -68,7 +68,7 @@ class RemoveOriginalView(DocumentFormView):
 @confidential
 @require_GET
 def download_original(request: Any, pk: int, row: int) -> HttpResponse:
-    """The file as it was uploaded. It is only handed over: nobody has looked for scripts in it."""
+    """Download an original exactly as uploaded. It is never shown inline, because it was not checked for scripts."""
     document = find_document(request, "download_original", pk)
     original = get_object_or_404(document.originals.standing(), pk=row)
     content = issued_pdfs.unsealed(original.file)
@@ -79,7 +79,7 @@ def download_original(request: Any, pk: int, row: int) -> HttpResponse:
 @confidential
 @require_GET
 def original_picture(request: Any, pk: int, row: int) -> HttpResponse:
-    """One page, under the turn that the marks on the screen were drawn for."""
+    """Serve one page of an original as a PNG. `?turn=` gives the rotation for which the screen drew its marks."""
     document = find_document(request, "original_picture", pk)
     page = get_object_or_404(pages_of(document).select_related("original__file"), pk=row)
     note_opening(document, "原本の閲覧", actor=request.user, action="original_picture", is_daily=True)

@@ -1,4 +1,4 @@
-"""不開示部分 and 語句の検索: the editor's two pages beside it."""
+"""Views reached from the redaction editor: editing withheld parts (不開示部分) and searching for words."""
 
 from typing import Any
 
@@ -26,11 +26,11 @@ _MOST_HITS = 1000
 
 
 class BesideEditorView(DocumentFormView):
-    """Returns to the page of the editor that `?page=` names."""
+    """Base view for a form opened from the redaction editor. It returns to the editor page given by `?page=`."""
 
     @property
     def place(self) -> int | None:
-        """That page."""
+        """The position of the editor page to return to, from `?page=`, or None."""
         return parse_pk(self.request.GET.get("page", ""))
 
     def get_back_url(self) -> str:
@@ -64,7 +64,7 @@ class EditPartView(AddPartView):
 
     @cached_property
     def part(self) -> WithheldPart:
-        """As it is stored."""
+        """The stored withheld part that the URL names. Raises Http404 if there is none."""
         found = next((one for one in typed_parts(self.object) if one.row == self.kwargs["row"]), None)
         if found is None:
             raise Http404
@@ -96,7 +96,7 @@ class FindWordsView(BesideEditorView):
     template_name = "disclosures/redaction/words.html"
 
     def form_valid(self, form: Any) -> HttpResponse:
-        """The response itself shows the places; no URL does."""
+        """Render the search results directly instead of redirecting, so that the words never appear in a URL."""
         return self._found(form)
 
     def form_invalid(self, form: Any) -> HttpResponse:

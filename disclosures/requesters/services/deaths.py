@@ -1,4 +1,7 @@
-"""The person dies: the Act protects only the living (法第2条第1項), so nothing more is decided, told or disclosed."""
+"""Record or revoke the death of the data subject.
+
+The Act protects only the living (法第2条第1項), so after a death nothing more is decided, notified or disclosed.
+"""
 
 from contextlib import suppress
 from datetime import date
@@ -15,9 +18,9 @@ from nerima_core.history.write_context import Actor
 
 @transaction.atomic
 def record_death(case: DisclosureRequest, *, death_known_on: date, on: date, actor: Actor) -> DisclosureRequest:
-    """本人の死亡の登録: what is undecided ends, also where a decision's letter is still a draft.
+    """Record the data subject's death (本人の死亡), which ends the undecided part of the request.
 
-    Raises DomainError, WrongDay.
+    A decision whose notice is still a draft is removed too. Raises DomainError or WrongDay.
     """
     case = locked(case, actor, "record_death")
     if case.lapsed_on is not None:
@@ -25,7 +28,7 @@ def record_death(case: DisclosureRequest, *, death_known_on: date, on: date, act
     require_day(case, "死亡を確認した日", death_known_on, on)
     drafts = case.letters.filter(kind=LetterKind.DECISION, status=PaperStatus.DRAFT).values("outcome")
     for outcome in case.outcomes.standing().filter(pk__in=drafts, notified_on=None).order_by("-pk"):
-        with suppress(DomainError):  # it stays where a letter has left or something rests on it
+        with suppress(DomainError):  # the decision remains if a letter was sent or a later step depends on it
             case = remove_outcome(outcome, reason="通知の前に本人の死亡を確認したため", actor=actor).case
     case.death_known_on = death_known_on
     case.lock += 1
@@ -37,7 +40,7 @@ def record_death(case: DisclosureRequest, *, death_known_on: date, on: date, act
 
 @transaction.atomic
 def revoke_death(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
-    """本人の死亡の登録の取消し: the request goes on, with its deadline. Raises DomainError, ReasonRequired."""
+    """Revoke a recorded death, so that the request resumes with its deadline. Raises DomainError or ReasonRequired."""
     case = locked(case, actor, "revoke_death")
     if case.death_known_on is None:
         raise DomainError("本人の死亡は、登録されていません。")

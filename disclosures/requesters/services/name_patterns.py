@@ -1,4 +1,4 @@
-"""The ways in which a name, an address or a telephone number is written, as patterns over `searchable` text."""
+"""Regex patterns for the ways of writing a person's name, address or phone number, to match `searchable` text."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -11,17 +11,17 @@ from nerima_core.common.text import search_key
 
 NAMES, ADDRESSES = ("name", "kana", "principal_name"), ("address", "principal_address", "phone")
 
-_SHORTEST_NAME, _SHORTEST_KANA, _SHORTEST_ADDRESS = 2, 3, 6  # characters; fewer stand in too many other words
-_MOST_PARTS = 3  # of a name that is looked for in every order
-_LOCAL_NUMBER = 7  # the last figures of a telephone number
+_SHORTEST_NAME, _SHORTEST_KANA, _SHORTEST_ADDRESS = 2, 3, 6  # characters; shorter ones occur in too many other words
+_MOST_PARTS = 3  # a name with more parts is searched for only in its given order
+_LOCAL_NUMBER = 7  # trailing digits of a phone number
 _TITLE_WORDS = ("さん", "さま", "殿", "君", "くん", "ちゃん", "宛", "あて", "先生", "本人", "夫妻")
 _TITLES = f"(?:{'|'.join(map(key_of, _TITLE_WORDS))}|様(?![式々])|氏(?!名))"
 _PARTICLES = "(?:[ノヘニガハトヲ]|カラ|ヨリ)"
-# What is entered where a name is not known, and what the refusal asks to write instead.
+# Not names: what is entered when a name is unknown, and what the error message suggests writing instead.
 _NO_NAMES = frozenset({"請求者", "本人", "代理人", "第三者", "参加人", "同上", "不明", "匿名"})
 _NO_PARTS = re.compile("(?:会社|法人|^見本)$")  # legal forms, and the mark of sample data
 _KANJI = "々\u3400-\u9fff\uf900-\ufaff\U00020000-\U0003ffff"
-# Japanese has no blanks: a word ends where the script changes. Variation selectors belong to their kanji.
+# Japanese has no spaces, so a word ends where the script changes. Variation selectors belong to their kanji.
 _WORD = re.compile(
     f"[{_KANJI}][{_KANJI}\ufe00-\ufe0f\U000e0100-\U000e01ef]*|[ぁ-ゖー]+|[ァ-ヺーｦ-ﾟ]+|\\d+|[^\\W\\d_ぁ-ヿｦ-ﾟ{_KANJI}]+"
 )
@@ -31,20 +31,27 @@ _HOUSE_NUMERAL = re.compile(f"{_NUMERAL}(?=丁目|[-番号ノ]|$)|(?<=[-ノ]){_N
 
 
 class Parts(IntEnum):
-    """Where a family name or a given name counts by itself; each includes those before it."""
+    """How readily a family or given name matches on its own. Each level includes the previous ones."""
 
-    TITLED = 1  # 「中野さん」
-    WORDS = 2  # 「中野の母」, but not 「中野区」
+    TITLED = 1  # with an honorific: 「中野さん」
+    WORDS = 2  # as a whole word: 「中野の母」, but not 「中野区」
     ANYWHERE = 3
 
 
 def searchable(text: str) -> str:
-    """Three lines: letters and figures alone; the same with house numbers in figures; its words between blanks."""
+    """Return `text` normalized for pattern matching, as three lines.
+
+    The first has only its letters and digits, the second also converts kanji house numbers to digits, and the third has
+    its words separated by spaces.
+    """
     return f"{key_of(text)}\n{_in_figures(text)}\n {' '.join(map(key_of, _WORD.findall(text)))} "
 
 
 def whole_keys(person: Mapping[str, str]) -> Iterator[tuple[str, str]]:
-    """(what it is, key) of what means this person wherever it stands. Keys need no escaping."""
+    """Yield (label, normalized text) for the person's full names, addresses and phone number.
+
+    These identify the person wherever they occur. The texts need no regex escaping.
+    """
     for parts in _names(person):
         orders = permutations(parts) if len(parts) <= _MOST_PARTS else [tuple(parts)]
         yield from (("氏名", "".join(order)) for order in orders)
@@ -55,13 +62,16 @@ def whole_keys(person: Mapping[str, str]) -> Iterator[tuple[str, str]]:
 
 
 def patterns(person: Mapping[str, str], level: Parts) -> Iterator[str]:
-    """The whole keys, a birth date, a telephone number without its area code, and the parts of a name."""
+    """Yield regex patterns for the person's names, addresses, phone number and birth date.
+
+    They include the phone number without its area code, and parts of names as far as `level` allows.
+    """
     yield from (key for _, key in whole_keys(person))
     yield from (rf"(?<!\d){key_of(day)}(?!\d)" for day in birth_dates.spellings(person.get("birth_date", "")))
     numbers = re.findall(rf"\d{{{_LOCAL_NUMBER},}}", _in_figures(person.get("phone", "")))
     yield from (number[-_LOCAL_NUMBER:] for number in numbers)
     for parts in _names(person):
-        whole = parts[0]  # without a blank, where the family name ends is not known
+        whole = parts[0]  # without a space, the end of the family name is unknown
         guesses = [part for at in range(1, len(whole)) for part in (whole[:at], whole[at:]) if len(part) > 1]
         for part in parts if len(parts) > 1 else guesses:
             yield part + _TITLES
@@ -78,7 +88,7 @@ def _by_itself(part: str, level: Parts) -> str:
 
 
 def _names(person: Mapping[str, str]) -> Iterator[list[str]]:
-    """The keys of the parts of each name."""
+    """Yield each of the person's names as a list of its normalized parts."""
     for column in NAMES:
         parts = [key for part in re.split(r"[\s・･,，、]", person.get(column, "")) if (key := key_of(part))]
         if len(whole := "".join(parts)) >= _SHORTEST_NAME and whole not in _NO_NAMES:
@@ -86,7 +96,9 @@ def _names(person: Mapping[str, str]) -> Iterator[list[str]]:
 
 
 def _in_figures(text: str) -> str:
-    """The key in which 「六丁目十二番一号」 is 「6-12-1」."""
+    """Return the normalized text with kanji house numbers as digits, so that 「六丁目十二番一号」
+    matches 「6-12-1」.
+    """
     return key_of(_HOUSE_NUMERAL.sub(_number, search_key(text)))
 
 

@@ -1,4 +1,4 @@
-"""Finding a caller's requests by the exact name."""
+"""Find a person's requests by their exact name."""
 
 from django.db import transaction
 
@@ -14,10 +14,10 @@ _NAMES = ("name", "kana", "principal_name")
 
 
 def find_requests(*, name: str, actor: User) -> list[DisclosureRequest]:
-    """The requests whose requester, or the person represented, has this whole name; the newest first.
+    """Return the requests whose requester or represented person has exactly this name, newest first.
 
-    The names are decrypted one by one, in memory: an index over them would outlast their erasure. The search is
-    logged, and so is a look at each request that it finds.
+    Names are decrypted one by one in memory, because an index would outlive their erasure. The search is logged, and so
+    is an access to each request found.
     """
     rules.require_action(actor, ACTION)
     if not (wanted := key_of(name)):

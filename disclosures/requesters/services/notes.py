@@ -1,4 +1,4 @@
-"""対応記録: calls and visits, and whether the person wishes what a 任意代理人 asks for."""
+"""Add case notes (対応記録): calls, visits, and whether the data subject wants what their representative requested."""
 
 from datetime import date
 
@@ -13,7 +13,7 @@ from nerima_core.history.write_context import Actor
 
 
 def is_by_mandate(case: DisclosureRequest) -> bool:
-    """Whether a 任意代理人 asks."""
+    """Return whether the request was made by an appointed representative (任意代理人)."""
     return case.requester_kind.is_representative and authority_of(case.requester_kind) == Authority.MANDATE
 
 
@@ -21,7 +21,10 @@ def is_by_mandate(case: DisclosureRequest) -> bool:
 def add_case_note(
     case: DisclosureRequest, *, kind: str, happened_on: date, text: str, on: date, actor: Actor
 ) -> CaseNote:
-    """対応記録の追加; a second click adds none. Raises WrongDay, ValidationError, CaseKeyErased."""
+    """Add a note (対応記録) to a request. A repeated submission adds no duplicate.
+
+    Raises WrongDay, ValidationError or CaseKeyErased.
+    """
     action = "record_own_wish" if kind in WISH_NOTES else "add_case_note"
     case = locked(case, actor, action)
     require_day(case, "対応した日", happened_on, on)

@@ -1,4 +1,7 @@
-"""A representative loses that status before the disclosure: the request counts as withdrawn (令第22条第4項, 第5項)."""
+"""Record or revoke a representative's loss of authority before the disclosure.
+
+The request then counts as withdrawn (令第22条第4項, 第5項).
+"""
 
 from datetime import date
 
@@ -19,16 +22,20 @@ _REASON = "代理人の資格喪失の届出によるみなし取下げ（令第
 
 
 def may_lose_authority(case: DisclosureRequest) -> bool:
-    """Whether the rule can apply: 令第29条 leaves it out for 訂正 and 利用停止."""
+    """Return whether a loss of authority can be reported: a representative's disclosure request that has not lapsed.
+
+    The request must be under the Act. 令第29条 excludes requests for correction (訂正) and suspension (利用停止).
+    """
     is_disclosure = case.kind == RequestKind.DISCLOSURE and case.regime == Regime.ACT
     return is_disclosure and case.requester_kind.is_representative and case.lapsed_on is None
 
 
 @transaction.atomic
 def report_authority_loss(case: DisclosureRequest, *, reported_on: date, on: date, actor: Actor) -> DisclosureRequest:
-    """代理人の資格喪失の届出: what is undecided is withdrawn, and nothing more is disclosed.
+    """Record that the representative has lost their authority (代理人の資格喪失の届出).
 
-    Raises DomainError, WrongDay.
+    The undecided part of the request counts as withdrawn, and nothing more is disclosed. Raises DomainError or
+    WrongDay.
     """
     case = locked(case, actor, "report_authority_loss")
     if not may_lose_authority(case):
@@ -50,7 +57,10 @@ def report_authority_loss(case: DisclosureRequest, *, reported_on: date, on: dat
 
 @transaction.atomic
 def revoke_authority_loss(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
-    """資格喪失の届出の取消し, with the withdrawal that it caused. Raises DomainError, ReasonRequired."""
+    """Revoke a representative's recorded loss of authority, and the withdrawal that it caused.
+
+    Raises DomainError or ReasonRequired.
+    """
     case = locked(case, actor, "revoke_authority_loss")
     if case.authority_lost_on is None:
         raise DomainError("資格喪失の届出は、登録されていません。")

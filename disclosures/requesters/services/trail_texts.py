@@ -1,7 +1,7 @@
-"""The Japanese texts of the whole audit trail, in which an erasure looks for the people of its request.
+"""Cache the Japanese texts of the whole audit trail, which an erasure searches for the people of its request.
 
-The trail only grows, so a process reads each link once. Call `read_ahead` before the erasure's transaction, which then
-reads only the links that were added in between.
+The trail only grows, so each process reads each link once. Call `read_ahead` before the erasure's transaction, which
+then reads only the links added in between.
 """
 
 from dataclasses import dataclass, field
@@ -16,14 +16,15 @@ _LINKS_A_QUERY = 2000
 
 @dataclass
 class _Reader:
-    """Holds the keys of the texts up to the link that has `sequence` and `digest`."""
+    """A cache of the audit trail's normalized texts, up to the link identified by `sequence` and `digest`."""
 
     sequence: int = 0
     digest: str = ""
     keys: set[str] = field(default_factory=set)
 
     def catch_up(self) -> None:
-        # A digest covers every link before it, so another one means another trail: a restored backup, or a rollback.
+        # A digest covers all earlier links, so a mismatch means a different trail (a restore or a rollback): start
+        # over.
         if not Link.objects.filter(sequence=self.sequence, digest=self.digest).exists():
             self.sequence = 0
             self.keys = set()
@@ -43,13 +44,13 @@ _LOCK = Lock()
 
 
 def read_ahead() -> None:
-    """Read the links that this process has not read yet, which takes seconds the first time."""
+    """Load the audit trail entries that this process has not cached yet. The first call takes seconds."""
     with _LOCK:
         _READER.catch_up()
 
 
 def keys() -> str:
-    """Return the key of each text, a line each."""
+    """Return every distinct non-ASCII text of the audit trail, normalized, one per line."""
     with _LOCK:
         _READER.catch_up()
         return "\n".join(_READER.keys)

@@ -1,4 +1,4 @@
-"""The page that finds requests by a name. The name travels in a POST and is kept nowhere."""
+"""The page that finds requests by a person's name. The name is sent by POST and never stored."""
 
 from typing import Any
 
@@ -13,7 +13,10 @@ from nerima_core.web.service_views import ServiceFormView
 
 
 class NameSearchForm(StepForm):
-    """The field's prefix keeps it out of an expired session (signin.keeping)."""
+    """Form for searching requests by name.
+
+    The field's `secret_` prefix prevents its value from being saved when the session expires (signin.keeping).
+    """
 
     secret_name = forms.CharField(
         label="氏名またはフリガナ",
@@ -23,12 +26,11 @@ class NameSearchForm(StepForm):
     )
 
     def arguments(self) -> dict[str, Any]:
-        """The service's."""
         return {"name": self.cleaned_data["secret_name"]}
 
 
 class FindRequestsView(ConfidentialMixin, ServiceFormView):
-    """氏名で検索."""
+    """Page that searches requests by the name of the requester or data subject (氏名で検索)."""
 
     template_name = "disclosures/find_requests.html"
     form_class = NameSearchForm
@@ -38,10 +40,10 @@ class FindRequestsView(ConfidentialMixin, ServiceFormView):
     list_page = ("開示等請求", "request_list")
 
     def succeed(self, result: Any) -> HttpResponse:
-        """The result is the response itself: no URL shows it again."""
+        """Render the search results directly instead of redirecting, so that no URL can show them again."""
         context = self.get_context_data(found=result, has_searched=True)
         return render_form(self.request, self.template_name, context, invalid=False)
 
     def get_back_url(self) -> str:
-        """The list."""
+        """Return the URL of the request list."""
         return self.get_breadcrumbs()[1]

@@ -1,4 +1,4 @@
-"""The pages of a request's notes, and their panel."""
+"""Views that add and remove a request's notes (対応記録), and the panel that lists them."""
 
 from django import forms
 from django.utils import timezone
@@ -15,7 +15,10 @@ from nerima_core.web.forms import TwoColumnForm, date_field, textarea_field
 
 
 def notes_panel(request: SignedInRequest, case: DisclosureRequest) -> dict[str, object]:
-    """An auditor reads their days and kinds."""
+    """Return the template context for the panel of a request's notes.
+
+    A user who may not view letters, such as an auditor, sees only the notes' dates and kinds.
+    """
     reads = rules.may(request.user, "view_letter")
     return {"case_notes": [(row, opened(row, "text", reads=reads)) for row in prefetches.standing(case, "notes")]}
 

@@ -1,4 +1,4 @@
-"""How a 事務 stops fitting (`registry.consistency`)."""
+"""The consistency rule for assessed works (事務) whose activity was abolished (see `registry.consistency`)."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -15,11 +15,14 @@ from registry.activities.models import ActivityVersion
 
 @register
 class WorksOfAbolished(Leftovers):
-    """A department names another activity, or the office ends the 事務."""
+    """Consistency rule that finds ongoing assessed works (事務) linked to an abolished activity.
+
+    To resolve it, a department links another activity, or the office ends the work.
+    """
 
     code, noun, model = "abolished-assessment", "特定個人情報保護評価", AssessedWork
     advice = "事務を続ける場合は、業務登録の指定を変更してください。"
-    notice = timedelta()  # an end is entered when it has come
+    notice = timedelta()  # no advance notice: a work's end is entered only once it has come
 
     def hanging_on(self, activities: Any, day: date) -> QuerySet:
         return AssessedWork.objects.standing().filter(activity__in=activities, ended_on=None)

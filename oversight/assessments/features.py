@@ -1,4 +1,4 @@
-"""The module 特定個人情報保護評価."""
+"""Register the switchable feature for My Number privacy impact assessments (特定個人情報保護評価)."""
 
 from nerima_core.organization.features import Module, register
 from nerima_core.organization.permissions import PARTS

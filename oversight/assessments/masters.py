@@ -1,4 +1,4 @@
-"""The master of the assessments."""
+"""Register the assessment policy as master data (マスタ管理)."""
 
 from nerima_core.administration.master_data.registry import Group, Master, register
 from oversight.assessments.models import AssessmentPolicy

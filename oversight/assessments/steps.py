@@ -1,4 +1,4 @@
-"""The steps of a 事務's assessment (評価の手順), from `assessments.procedure` and the points that are due."""
+"""Build the list of steps (評価の手順) for an assessed work, from `assessments.procedure` and its pending duties."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
@@ -33,19 +33,22 @@ _OCCASIONS = {
 _JUDGEMENT, _TO_AGENDA = "しきい値判断", "会議の次第に追加"
 SHEET = "attach_assessment_sheet"
 NOT_POSTED = "意見募集は、このシステムの公表ページに未掲載です。"
-GO_ON = "go_on"  # in a form's URL: after saving, open the form of the next step
+GO_ON = "go_on"  # query parameter: after saving, open the next step's form
 
 
 @dataclass(frozen=True)
 class AssessmentProgress:
-    """How far a 事務 is today; `may` holds what the user may do with it."""
+    """Builds the steps that show the assessment progress of one assessed work (事務) as of today.
+
+    `may` contains the actions that the user may do on the work.
+    """
 
     standing: Standing
     may: Collection[str]
     today: date
 
     def steps(self) -> list[Step]:
-        """The round that runs or is due, else the last one; then what falls due later."""
+        """Return the work's steps: its figures, the running, due or last assessment, and then its other duties."""
         standing, ended_on = self.standing, self.standing.work.ended_on
         if ended_on is not None and ended_on <= self.today:
             return [Step("事務の終了", done=True, note=format_date(ended_on)), *map(self._point, standing.points)]
@@ -82,7 +85,7 @@ class AssessmentProgress:
         return [Step(_JUDGEMENT, note="人数の入力後に、評価の種類と以後の手順が決まります。")]
 
     def _coming(self, due: Point) -> list[Step]:
-        """What a round that has not begun will have to do."""
+        """Return a preview of the steps of an assessment that is due but has not started."""
         level, newest = self.standing.threshold.level, self.standing.newest
         if due.kind == PointKind.CORRECT and newest:
             row = Assessment(level=newest.level, occasion=Occasion.CORRECTION)
@@ -141,7 +144,11 @@ class AssessmentProgress:
         return Step(one.label, note=note, button=self._button(one.action, query=query))
 
     def _review(self, row: Assessment, one: procedure.Step, *, can_enter: bool) -> Step:
-        """A meeting is arranged while the hearing runs. The result of one that is kept elsewhere is typed."""
+        """Return the step for the third-party review (第三者点検).
+
+        A council meeting can be arranged while the public hearing runs. The result of a review by another body is
+        entered by hand.
+        """
         label = "他の機関の点検結果を登録" if row.review_day else _BUTTONS[one.action]
         typed = self._link(one.action, label) if can_enter else []
         if row.review_day:
@@ -163,7 +170,10 @@ class AssessmentProgress:
         )
 
     def _point(self, point: Point, title: str = "") -> Step:
-        """A point that does not press yet never takes the primary button."""
+        """Return the step for a pending duty.
+
+        Unless `title` is given, one that is not urgent yet is shown as optional.
+        """
         links = [StepLink("該当する事故", "#accidents")] if point.kind == PointKind.ACCIDENT else []
         button = self._button(point.action)
         if button and point.action == "start_assessment":
@@ -178,7 +188,10 @@ class AssessmentProgress:
         )
 
     def _start(self, point: Point, button: Button) -> Button | None:
-        """With the occasion filled in; only a correction can begin without the figures."""
+        """Return the button that starts an assessment, with its occasion preselected.
+
+        Return None while the work's figures are missing, except for a correction, which does not need them.
+        """
         if point.kind == PointKind.CORRECT:
             return Button("修正を開始", f"{button.url}?occasion={Occasion.CORRECTION}")
         if self.standing.threshold.missing:

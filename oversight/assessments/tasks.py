@@ -1,4 +1,4 @@
-"""What waits of 特定個人情報保護評価."""
+"""Home page tasks for My Number privacy impact assessments (特定個人情報保護評価)."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
@@ -33,7 +33,10 @@ _OWED_AT_ONCE = {PointKind.ASSESS, PointKind.CORRECT, PointKind.ACCIDENT, PointK
 
 @register
 class Assessments(TaskSource):
-    """What is under way, overdue, due soon or to be done now; the calendar has every day."""
+    """Tasks for assessed works whose assessment is running, overdue, due soon or required now.
+
+    The calendar shows all their deadlines, including later ones.
+    """
 
     code, title, order = "assessments", "特定個人情報保護評価", 80
     verb = "マイナンバーを扱う事務のリスク評価を進める"
@@ -65,7 +68,7 @@ class Assessments(TaskSource):
             or current_step(steps)
             or blocking_step(steps)
         )
-        # The words of a running round may name a later step.
+        # A running assessment's point may describe a later step, so show the assessment's kind instead.
         duty = row.running.kind_words if row.running and point.kind == PointKind.STEP else point.words
         words = [row.departments, duty, f"つぎの処理：{step.title}" if step else "", point.warning]
         running = row.running
@@ -76,7 +79,8 @@ class Assessments(TaskSource):
             day = min(day or papers_due_on, papers_due_on)
             words.append(f"会議の資料の期限 {format_date(papers_due_on, 'short')}")
         task = self.line(row.work, state=("accepted", str(point.kind.label)), day=day, since=_since(row))
-        is_near = task.countdown is not None and task.countdown.days <= WEEK  # its days are the 規則's
+        # these deadlines are set by the rules (規則)
+        is_near = task.countdown is not None and task.countdown.days <= WEEK
         task = replace(task, case=case_key_of(row.work), concerns_head=is_near)
         if is_near or point.kind in _OWED_AT_ONCE:
             task = replace(task, priority=Priority.PROMPT)
@@ -88,7 +92,7 @@ class Assessments(TaskSource):
         return replace(task, detail="　".join(filter(None, words)))
 
     def _waiting(self, row: Standing, step: Step, task: Task) -> tuple[str, bool]:
-        """A word on whose step it is, and whether the user only waits for it."""
+        """Return a note on who must take the step, and whether the user is only waiting for somebody else."""
         if step.button is None:
             return step.note.removesuffix(row.points[0].warning), True
         sharing = {share.department_id for share in row.work.shares}  # type: ignore[attr-defined]
@@ -112,14 +116,19 @@ class Assessments(TaskSource):
 
 
 def _papers_due_on(row: Standing, step: Step | None) -> date | None:
-    """Return the meeting's 資料の期限, while the next step is to put the review on an agenda."""
+    """Return the meeting's deadline for papers (資料の期限) if the next step is to put the review on an agenda; else
+    None.
+    """
     if step is None or step.code != "review_assessment" or row.running is None or row.running.review_day:
         return None
     return row.running.review_papers_due_on
 
 
 def _since(standing: Standing) -> date | None:
-    """A round's step is owed from the step before, and the first assessment from the registration of its 事務."""
+    """Return the date since which the work's most urgent duty has been outstanding, or None.
+
+    A running assessment's step counts from the previous step, and a first assessment from the work's registration.
+    """
     point = standing.points[0]
     running = standing.running
     if running and point.kind == PointKind.STEP:
@@ -131,7 +140,7 @@ def _since(standing: Standing) -> date | None:
 
 @register
 class PublicRoundsToCorrect(TaskSource):
-    """Settled by putting it up again, or by taking it down."""
+    """Tasks for assessments whose public page is out of date. Posting it again or taking it down resolves the task."""
 
     code, title, order = "public_assessments", "公表ページと異なる評価", 79
     verb, button, assumed_days = "公表ページの意見募集・評価書を更新する", "更新", 0
@@ -143,7 +152,7 @@ class PublicRoundsToCorrect(TaskSource):
         return Assessment.objects.on_site(self.day)
 
     def read(self, rows: QuerySet) -> list[Assessment]:
-        # While the review of what has gone out is open, that task names the held files.
+        # While an ExposureReview is open, its own task lists the files that are on hold.
         in_review = Exists(ExposureReview.objects.filter(is_open=True))
         sheets = Prefetch(
             "sheets", AssessmentSheet.objects.annotate(is_in_review=in_review, clearance=clearance_of("file__"))
@@ -155,7 +164,7 @@ class PublicRoundsToCorrect(TaskSource):
 
 
 def _outdated(row: Assessment) -> str:
-    """What has changed since it was put on the public page; empty for nothing."""
+    """Return a message that says why the assessment's public page is out of date, or "" if it is current."""
     shown = row.shown or {}
     if any(sheet.is_removed and sheet.pk in shown["sheets"] for sheet in row.sheets.all()):
         return "掲載した評価書の添付が取り消されたため、公表ページに表示されていません。"
@@ -172,7 +181,10 @@ def _outdated(row: Assessment) -> str:
 
 @register
 class WorksWithoutActivity(TaskSource):
-    """An assessment does not stand for the 業務登録. One that was taken over from paper asks for none."""
+    """Tasks for assessed works that have no linked activity registration (業務登録).
+
+    An assessment does not replace that registration. An assessment taken over from paper records creates no task.
+    """
 
     code, title, order = "unlinked_works", "業務登録のない評価対象の事務", 81
     priority = Priority.HOUSEKEEPING

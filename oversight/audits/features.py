@@ -1,4 +1,4 @@
-"""The module 監査. The auditor's view of the trail is always on."""
+"""Register the switchable feature for audits (監査). The auditor's view of the audit trail is always on."""
 
 from nerima_core.organization.features import Module, register
 from nerima_core.web.menu import routes_of

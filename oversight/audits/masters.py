@@ -1,4 +1,4 @@
-"""The masters of audits and trainings."""
+"""Register the master data for audits: audit items, training kinds and the criteria for unusual changes."""
 
 from nerima_core.administration.master_data.registry import Group, Master, register
 from nerima_core.organization.edit_effects import in_period, on_cases

@@ -1,4 +1,4 @@
-"""Audit papers as outgoing papers. 監査 approves them, never a department that they tell of."""
+"""The PaperKind for audit reports (監査の資料). An auditor approves them, never an audited department."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -54,7 +54,8 @@ class AuditPapers(PaperKind):
     def changes(self, row: AuditPaper, dispatch: Dispatch) -> list[ChangedFact]:
         if row.status != PaperStatus.DRAFT:
             return []
-        # A draft of an earlier release has no Dispatch for the button; it is compared from its 決裁依頼 on.
+        # A draft of an earlier release has no Dispatch for the refresh button, so its issuer is compared only once
+        # approval is requested (決裁依頼).
         issuer = services.present_issuer(row) if dispatch.pk else row.issuer
         renamed = [ChangedFact("発出者", row.issuer, issuer)] if issuer != row.issuer else []
         return renamed + super().changes(row, dispatch)
@@ -84,7 +85,10 @@ class AuditPapers(PaperKind):
         return min([entered_on(row), *filter(None, held)]) if held else date.min
 
     def orphans(self, written: Sequence[Any] | None) -> list[int]:
-        """Those of a year whose audits were all dropped."""
+        """Return the ids of the draft audit reports whose fiscal year has no audit left.
+
+        If `written` is given, only the years of the cancelled audits in it are checked.
+        """
         drafts = AuditPaper.objects.filter(status=PaperStatus.DRAFT)
         if written is not None:
             years = [one.fiscal_year for one in written if one.status == AuditStatus.DROPPED]

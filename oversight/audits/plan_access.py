@@ -1,4 +1,4 @@
-"""Who may cancel, replan or staff an audit. The audited 課 may not, unless nobody outside it can."""
+"""Decide who may cancel, replan or staff an audit. The audited department may not, unless nobody outside it can."""
 
 from datetime import date
 from enum import Enum, auto
@@ -14,7 +14,7 @@ PLAN_ACTIONS = ("edit_audit", "name_auditor", "remove_auditor", "drop_audit")
 
 
 class PlanAccess(Enum):
-    """What somebody whom the permission table lets plan audits may do with one audit."""
+    """Whether a user with the permission to plan audits may change one audit: freely, with a reason, or not at all."""
 
     FREE = auto()
     WITH_REASON = auto()
@@ -22,7 +22,7 @@ class PlanAccess(Enum):
 
 
 class OwnAuditPlan(DomainError):
-    """The user belongs to the audited 課, and somebody outside it can take the step."""
+    """Raised when a member of the audited department tries to change the audit's plan, which an outsider must do."""
 
     default_message = (
         "自課の監査は、計画の編集、監査員の指名・取消しおよび取りやめができません。"
@@ -44,5 +44,5 @@ def plan_access(audit: Audit, actor: Actor, day: date) -> PlanAccess:
 
 
 def _departments_of(user: User) -> set[int]:
-    # The only officer of a small municipality acts for every 課, but belongs to one.
+    # A small municipality's only officer acts for every department, but belongs to just one.
     return user.departments_of(one for one in user.assignments_today if not one.is_proxy)

@@ -1,4 +1,7 @@
-"""The audit items from 2023-04-01. No statute lists any: these follow its duties, and the wording is not statutory."""
+"""The default audit items from 2023-04-01.
+
+No statute lists audit items. These are derived from the statutory duties, and their wording is not official.
+"""
 
 from typing import Any
 
@@ -8,7 +11,7 @@ from registry.records.sheets.regimes import CRITERIA_CLOSED
 
 _ACT = "個人情報の保護に関する法律"
 _MARKS = "アイウエオカキクケコサシスセソタ"
-# Text, the source of the duty, the register that answers it beforehand.
+# Each item's text, the article of its duty, and the register that answers it in the precheck.
 _DUTIES = [
     ("利用目的をできる限り特定し、その達成に必要な範囲を超えて個人情報を保有していない", "第61条", Register.ACTIVITIES),
     ("本人から直接書面で個人情報を取得するときは、あらかじめ利用目的を明示している", "第62条", ""),
@@ -27,7 +30,7 @@ _OWN_RULE = "見本：法に定めのない手続です。自治体の定めが�
 
 
 def standard_items() -> list[dict[str, Any]]:
-    """The fields of each item, in their order and in the municipality's words."""
+    """Return the field values of each default audit item, in order and adapted to the municipality's terms."""
     rows = [(f"{text}（法{article}）", f"{_ACT}{article}", register) for text, article, register in _DUTIES]
     rows += [
         (

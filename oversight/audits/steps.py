@@ -1,4 +1,4 @@
-"""The steps of an audit (監査の手順), from the rules of `audits.services`."""
+"""Build the list of an audit's steps (監査の手順), following the rules in `audits.services`."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ from oversight.audits.services.results import Gaps, gaps_of, require_independent
 
 @dataclass(frozen=True)
 class AuditProgress:
-    """How far an audit is; `may` holds what `user` may do with it."""
+    """Builds the steps that show an audit's progress. `may` contains the actions that `user` may do on the audit."""
 
     audit: Audit
     team: Sequence[Auditor]
@@ -32,16 +32,16 @@ class AuditProgress:
 
     @property
     def is_settled(self) -> bool:
-        """Whether its result stands."""
+        """Whether the audit's result has been finalized."""
         return self.audit.status == AuditStatus.SETTLED
 
     @cached_property
     def gaps(self) -> Gaps:
-        """What the result lacks; nothing once it is settled, whatever a migrated record holds."""
+        """What the audit's result still lacks. Empty once it is finalized, even for an incomplete migrated record."""
         return Gaps() if self.is_settled else gaps_of(self.audit)
 
     def steps(self) -> list[Step]:
-        """None for an audit that was cancelled."""
+        """Return the audit's steps, or [] if it was cancelled."""
         if self.audit.status == AuditStatus.DROPPED:
             return []
         writing_up = (
@@ -145,11 +145,17 @@ class AuditProgress:
         return Step(title, note=note, links=[StepLink("指摘事項", "#findings")], button=button, due=due)
 
     def _is_audited(self) -> bool:
-        """The office may report for a department too, but that is not its next step."""
+        """Return whether the user acts as the audited department, that is, may not confirm improvements.
+
+        The office may also report for a department, but that is not the office's next step.
+        """
         return "confirm_improvement" not in self.may
 
     def _paper(self) -> Step:
-        """One paper tells of all audits of the year, so it holds up none of them."""
+        """Return the step for the yearly report to the council.
+
+        One report covers all audits of the year, so the step is optional and blocks none of them.
+        """
         title, audit = "審議会への報告資料（年度ごと）", self.audit
         rows = AuditPaper.objects.standing().with_dispatch().filter(fiscal_year=audit.fiscal_year).order_by("pk")
         papers = [one for one in rows if one.stage != Status.CANCELLED]

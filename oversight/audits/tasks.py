@@ -1,4 +1,4 @@
-"""What waits of audits."""
+"""Home page tasks for audits."""
 
 from collections.abc import Iterator
 
@@ -29,7 +29,10 @@ from oversight.audits.services.findings import is_own_report
 
 @register
 class Findings(TaskSource):
-    """To be corrected, or to be confirmed as corrected; only the former has a deadline."""
+    """Tasks for audit findings that must be corrected, or confirmed as corrected.
+
+    Only the first kind has a deadline.
+    """
 
     code, title, order = "audit_findings", "監査の指摘事項", 110
     verb = "改善の報告を確認する"
@@ -62,7 +65,9 @@ class Findings(TaskSource):
 
 @register
 class PlannedAudits(TaskSource):
-    """Those whose result is not settled, of one's department or by its people."""
+    """Tasks for audits whose result is not finalized, in which the user's department is audited or
+    provides auditors.
+    """
 
     code, title, order = "audits", "監査の予定", 111
     actions = ("view_audit",)
@@ -82,7 +87,7 @@ class PlannedAudits(TaskSource):
 
     def task(self, row: Audit) -> Task:
         is_late, roles = not row.held_on and (row.planned_on or self.day) < self.day, self.user.roles_today
-        # The office enters the result of auditors without an account, and settles that of the others.
+        # The office enters the result if the auditors have no accounts, and otherwise only finalizes it.
         is_offices = Role.OFFICE in roles and (row.held_on or not row.has_users)
         step = "監査の結果を確定する" if row.held_on else "監査を実施する" if row.has_team else "監査員を指名する"
         if is_offices or Role.AUDITOR in roles:
@@ -95,7 +100,7 @@ class PlannedAudits(TaskSource):
         countdown = self.countdown(row.planned_on) if verb and row.planned_on and not row.held_on else None
         detail = "予定日を過ぎています" if is_late else ""
         if is_own and not (is_late or row.held_on or verb):
-            # The precheck writes nothing, so it could end no task.
+            # The precheck saves nothing and could never complete a task, so this is only a note.
             detail = "監査の予告です。登録の漏れや誤りは、「事前点検」で先に確かめられます。"
         target = None if row.held_on else row.planned_on
         return self.line(row, detail=detail, countdown=countdown, verb=verb, since=row.held_on, target=target)
@@ -107,7 +112,9 @@ class PlannedAudits(TaskSource):
 
 @register
 class AuditsToPlan(TaskSource):
-    """The rotation gives the year to some 課, and the year has no audit yet."""
+    """The task to plan audits when the rotation (中期監査計画) assigns departments to this year but it has no audit
+    yet.
+    """
 
     code = "audits_to_plan"
     title = "計画していない監査"
@@ -141,7 +148,7 @@ class AuditsToPlan(TaskSource):
 
 @register
 class PaperDrafts(TaskSource):
-    """From the 決裁依頼 on, it is the task of its dispatch."""
+    """Tasks for draft audit reports. Once approval is requested (決裁依頼), the Dispatch's task takes over."""
 
     code, title, order = "audit_papers", "作成中の監査の資料", 112
     verb = "監査の資料を仕上げて発出する"
@@ -155,7 +162,10 @@ class PaperDrafts(TaskSource):
 
 @register
 class TrailFaults(TaskSource):
-    """Office and administrator have them among the problems of the running system."""
+    """The auditor's task for when the latest check of the audit trail found tampering.
+
+    The office and the administrator see this among the system's operational problems instead.
+    """
 
     code, title, order = "trail_faults", "履歴の検証", 4
     verb = "履歴の異常を調査する"

@@ -1,4 +1,4 @@
-"""What a database of an earlier release needs beyond its migrations. A migration cannot write to the audit trail."""
+"""Upgrade the audit data of an earlier release after the migrations, which cannot write to the audit trail."""
 
 import logging
 from typing import Any
@@ -18,13 +18,13 @@ logger = logging.getLogger("audits.upgrading")
 
 
 def after_migrate(using: str, **kwargs: Any) -> None:
-    """Receiver of `post_migrate`; does nothing before the last migration is applied."""
+    """Update the audits' search index and default items on `post_migrate`, once all migrations are applied."""
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
-    # Earlier releases let the audited 課 find a result that was not settled.
+    # Reindex, because earlier releases let the audited department find a result that was not finalized.
     writing.renew_stored(AUDIT, Audit.objects.exclude(status=AuditStatus.SETTLED).values("pk"))
     try:
         replace_sample_items(actor=SYSTEM, on=timezone.localdate())
         name_registers(actor=SYSTEM)
-    except WrongKeys:  # a restore is rehearsed without the ward's keys
+    except WrongKeys:  # a restore rehearsal runs without the municipality's keys
         logger.warning("鍵が合わないため、見本の監査項目は更新していません。鍵を設定して migrate を実行してください。")

@@ -1,4 +1,4 @@
-"""An audited 課 sees the plan of its audit, and the answers, the 所見 and the findings only once they are settled."""
+"""Hide an audit's answers, remarks (所見) and findings from the audited department until the result is finalized."""
 
 from django.utils import timezone
 
@@ -9,7 +9,10 @@ from oversight.audits.models import Audit, AuditStatus
 
 
 def hides_result(audit: Audit, user: User) -> bool:
-    """It holds for whatever role, since the office is audited too."""
+    """Return whether the audit's result is hidden from `user`: it is not finalized, and their department is audited.
+
+    This applies to every role, because the office is audited too.
+    """
     return audit.status != AuditStatus.SETTLED and is_own_audit(user, audit.department, timezone.localdate())
 
 

@@ -1,1 +1,1 @@
-"""Complaints (苦情), encrypted as requests are. Start at `services.py`."""
+"""Complaints (苦情) about the handling of personal data, encrypted like disclosure requests. Start at `services.py`."""

@@ -3,7 +3,7 @@ from django.db.models.signals import post_migrate
 
 
 class ComplaintsConfig(AppConfig):
-    """苦情 about the handling of personal data (法第128条)."""
+    """The app for complaints (苦情) about the handling of personal data (法第128条)."""
 
     name = "oversight.complaints"
     verbose_name = "苦情"

@@ -1,4 +1,4 @@
-"""The module 苦情."""
+"""Registers complaints (苦情) as a feature that a municipality can switch off."""
 
 from nerima_core.organization.features import Module, register
 from nerima_core.organization.permissions import PARTS

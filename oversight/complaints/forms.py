@@ -1,4 +1,4 @@
-"""The forms of a complaint."""
+"""Forms for receiving, editing, referring and answering a complaint."""
 
 from datetime import timedelta
 from typing import Any
@@ -47,13 +47,16 @@ class _Facts(TwoColumnForm):
 
 
 class ReceiveForm(_Person, _Facts):
-    """苦情の受付."""
+    """The form for registering a new complaint (苦情の受付)."""
 
     VALUES = (*FACTS, *PERSON, "text")
 
 
 class EditForm(_Facts):
-    """苦情の編集; the complainant is edited after a look."""
+    """The form for editing a complaint's facts and text.
+
+    The complainant is edited separately, after viewing them has been logged.
+    """
 
     VALUES = (*FACTS, "text")
 
@@ -67,32 +70,32 @@ class EditForm(_Facts):
 
     @staticmethod
     def of(row: Complaint) -> dict[str, Any]:
-        """What the fields hold."""
+        """Return the form's initial values from the complaint, with its text decrypted."""
         facts = {name: row.serializable_value(name) for name in (*FACTS, "lock")}
         return facts | {"text": row.opened("text")}
 
 
 class ComplainantForm(_Person):
-    """申出者の編集."""
+    """The form for editing the complainant's (申出者) name, address and phone number."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
 
 class LookForm(TwoColumnForm):
-    """申出者の表示."""
+    """The form that asks for a purpose before the complainant's (申出者) details are shown."""
 
     purpose = forms.CharField(label="目的", max_length=200, help_text="例：回答の連絡。閲覧履歴に残ります。")
 
 
 class NoteForm(TwoColumnForm):
-    """経過の追加."""
+    """The form for adding a progress note (経過) to a complaint."""
 
     noted_on = _day("対応した日")
     text = forms.CharField(label="経過", max_length=LONGEST, widget=textarea_widget(5))
 
 
 class ReferForm(TwoColumnForm):
-    """所管課への照会."""
+    """The form for referring a complaint to a department (所管課への照会)."""
 
     department: forms.Field = forms.ModelChoiceField(label="照会先の課", queryset=None, empty_label=_CHOOSE[1])
     text = forms.CharField(
@@ -110,23 +113,23 @@ class ReferForm(TwoColumnForm):
 
     @staticmethod
     def of(row: Complaint) -> dict[str, Any]:
-        """The complaint's own words, to be edited."""
+        """Return the initial values: the complaint's department and its decrypted text, for the user to edit."""
         return {"department": row.department_id, "text": row.opened("text")}
 
 
 class ReferralAnswerForm(TwoColumnForm):
-    """課の回答."""
+    """The form in which a department answers a complaint that was referred to it."""
 
     answer = forms.CharField(label="確認した事実と対応", max_length=LONGEST, widget=textarea_widget(6))
 
     @staticmethod
     def of(row: ComplaintReferral) -> dict[str, Any]:
-        """The earlier answer, to be corrected."""
+        """Return the initial values: the referral's previous answer, so that it can be corrected."""
         return {"answer": row.opened("answer")}
 
 
 class AnswerForm(TwoColumnForm):
-    """回答の登録."""
+    """The form for recording the answer given to the complainant, which closes the complaint."""
 
     closed_on = _day("回答した日")
     result = forms.ChoiceField(label="結果", choices=[_CHOOSE, *Result.choices], help_text=_FOLLOW_UP)
@@ -135,5 +138,5 @@ class AnswerForm(TwoColumnForm):
 
     @staticmethod
     def of(row: Complaint) -> dict[str, Any]:
-        """After a reopening, the earlier answer."""
+        """Return the initial values: the previous answer, if the complaint was reopened."""
         return {"answer": row.opened("answer")}

@@ -1,4 +1,7 @@
-"""苦情. Every typed text is encrypted under the complaint's key, as those of a request are (docs/decisions/0017)."""
+"""Models for complaints (苦情).
+
+All free text is encrypted with the complaint's own key, as for disclosure requests (docs/decisions/0017).
+"""
 
 from typing import ClassVar, Self
 
@@ -22,7 +25,7 @@ PERSON = ("name", "address", "phone")
 
 
 class Channel(models.TextChoices):
-    """受付方法."""
+    """The channel through which a complaint was received (受付方法)."""
 
     COUNTER = "counter", "窓口"
     PHONE = "phone", "電話"
@@ -32,7 +35,7 @@ class Channel(models.TextChoices):
 
 
 class Topic(models.TextChoices):
-    """苦情の区分."""
+    """The category of a complaint (区分)."""
 
     COLLECTION = "collection", "取得"
     USE = "use", "利用・提供"
@@ -43,7 +46,7 @@ class Topic(models.TextChoices):
 
 
 class Result(models.TextChoices):
-    """対応の結果."""
+    """The outcome of handling a complaint."""
 
     EXPLAINED = "explained", "説明"
     CORRECTED = "corrected", "取扱いを改善"
@@ -52,7 +55,7 @@ class Result(models.TextChoices):
 
 
 class ComplaintStatus(models.TextChoices):
-    """苦情の状態."""
+    """The status of a complaint."""
 
     OPEN = "open", "対応中"
     ANSWERED = "answered", "対応済"
@@ -64,7 +67,7 @@ _LOOKS = {"open": "waiting", "answered": "decided", "cancelled": "withdrawn", "e
 
 
 STANDING = (ComplaintStatus.OPEN, ComplaintStatus.ANSWERED)
-# A complaint that may tell of a leak, and is neither reported as an incident nor dismissed.
+# Matches a complaint that may indicate a leak, and is neither reported as an incident nor dismissed.
 OPEN_LEAK = Q(
     Q(incident=None) | Q(incident__status=IncidentStatus.CANCELLED),
     topic=Topic.SECURITY,
@@ -75,7 +78,10 @@ OPEN_LEAK = Q(
 
 
 class Complaint(CountedSaves, HoldsSealed, TrackedModel, HasPage):
-    """苦情. Its number, days and choices outlast the key."""
+    """A complaint (苦情) about the handling of personal data.
+
+    Its number, dates and choice fields remain readable after its encryption key is erased.
+    """
 
     fiscal_year = models.PositiveSmallIntegerField("受付年度", editable=False)
     serial = models.PositiveIntegerField("受付番号", editable=False)
@@ -96,7 +102,7 @@ class Complaint(CountedSaves, HoldsSealed, TrackedModel, HasPage):
     answer = SealedField("回答の内容", blank=True, longest=LONGEST)
     incident = models.ForeignKey(Incident, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="事故")
     is_no_leak = models.BooleanField("報告不要", default=False)
-    # Answered in a release that asked for neither a referral nor a judgement of a leak, so it owes neither.
+    # True if answered in a release that required neither a referral nor a decision on a leak. It then needs neither.
     is_closed_early = models.BooleanField("以前の版で対応済み", default=False, editable=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
@@ -119,40 +125,43 @@ class Complaint(CountedSaves, HoldsSealed, TrackedModel, HasPage):
 
     @property
     def number(self) -> str:
-        """「令和8年度第3号」."""
+        """The complaint's number with its fiscal year, such as 「令和8年度第3号」."""
         return f"{fiscal_year.label(self.fiscal_year)}第{self.serial}号"
 
     @property
     def case_key(self) -> CaseKey:
-        """Its own."""
         return self.key
 
     @property
     def shown_state(self) -> ShownState:
-        """The state as pages show it."""
+        """The complaint's status label and its display style."""
         return ShownState(_LOOKS[self.status], self.get_status_display())
 
     @property
     def standing_incident(self) -> Incident | None:
-        """The one that it started, unless that was cancelled."""
+        """The incident linked to the complaint, or None if there is none or it was cancelled."""
         return self.incident if self.incident and self.incident.status != IncidentStatus.CANCELLED else None
 
     @property
     def has_open_leak(self) -> bool:
-        """As it is stored; one query."""
+        """Whether the stored complaint may indicate a leak that is neither reported nor dismissed. Runs one query."""
         return Complaint.objects.filter(OPEN_LEAK, pk=self.pk).exists()
 
 
 class ReferralQuerySet(SoftDeleteQuerySet):
-    """Reads of the referrals."""
-
     def waiting(self) -> Self:
-        """Also where the complainant has had the office's answer already."""
+        """Filter to the active referrals that the department has not answered yet.
+
+        They are included even if the office has already answered the complainant.
+        """
         return self.standing().filter(answered_on=None, complaint__status__in=STANDING)
 
 
 class ComplaintReferral(DepartmentScoped, HoldsSealed, TrackedModel, HasPage):
-    """苦情の照会: all that a department sees of a complaint, which never names the complainant, and its answer."""
+    """The referral of a complaint to a department (苦情の照会), with the department's answer.
+
+    It is all that the department sees of the complaint, and it never names the complainant.
+    """
 
     STATUS_PATH = "complaint__status"
 
@@ -176,19 +185,21 @@ class ComplaintReferral(DepartmentScoped, HoldsSealed, TrackedModel, HasPage):
 
     @property
     def case_key(self) -> CaseKey:
-        """That of its complaint."""
         return self.complaint.key
 
     @property
     def shown_state(self) -> ShownState:
-        """The state as pages show it."""
+        """The referral's status label and its display style."""
         if self.is_removed or self.complaint.status == ComplaintStatus.CANCELLED:
             return ShownState("withdrawn", "取消し")
         return ShownState("decided", "回答済") if self.answered_on else ShownState("submitted", "回答待ち")
 
 
 class ComplaintNote(HoldsSealed, TrackedModel):
-    """苦情の経過: what was done on a day. The reasons of undone steps are notes too, so that they are encrypted."""
+    """A progress note (経過) that says what was done about a complaint on a given day.
+
+    The reasons for undoing a step are also stored as notes, so that they are encrypted.
+    """
 
     complaint = models.ForeignKey(Complaint, models.PROTECT, related_name="notes", verbose_name="苦情")
     noted_on = models.DateField("対応した日")
@@ -205,12 +216,14 @@ class ComplaintNote(HoldsSealed, TrackedModel):
 
     @property
     def case_key(self) -> CaseKey:
-        """That of its complaint."""
         return self.complaint.key
 
 
 class ComplaintLook(HoldsSealed, TrackedModel):
-    """苦情の閲覧: who read the complainant, when and why. Without a purpose: who read the texts; a row a day."""
+    """An access log entry (苦情の閲覧) that records who viewed the complainant's details, when and why.
+
+    An entry without a purpose records that the user read the complaint's texts, once per day.
+    """
 
     complaint = models.ForeignKey(Complaint, models.PROTECT, related_name="looks", verbose_name="苦情")
     user = models.ForeignKey(
@@ -229,10 +242,9 @@ class ComplaintLook(HoldsSealed, TrackedModel):
 
     @property
     def case_key(self) -> CaseKey:
-        """That of its complaint."""
         return self.complaint.key
 
     @property
     def what(self) -> str:
-        """What was read."""
+        """A label for what was viewed: the complainant, or the complaint's texts."""
         return "申出者" if self.purpose else "苦情の内容"

@@ -1,4 +1,6 @@
-"""Texts that others read, or that outlast the key, must not name the complainant."""
+"""Checks that a text does not identify the complainant, for texts that others read or that outlast the
+encryption key.
+"""
 
 import re
 
@@ -10,7 +12,10 @@ from oversight.complaints.models import PERSON, Complaint
 
 
 def refuse_name(complaint: Complaint, field: str, text: str) -> None:
-    """Raise ValidationError at `field` if `text` has a name, address or telephone number, also a former one."""
+    """Raise ValidationError for `field` if `text` contains the complainant's name, address or phone number.
+
+    Former values count too.
+    """
     words: set[str] = set()
     for tokens in complaint.history.order_by().values_list(*PERSON).distinct():
         person = {name: complaint.key.decrypt(token) for name, token in zip(PERSON, tokens, strict=True) if token}

@@ -1,4 +1,7 @@
-"""Complaints as documents with a 保存年限: the disposal of a year destroys the key, and with it every text."""
+"""Registers complaints for disposal after their retention period (保存年限).
+
+Disposal destroys a complaint's encryption key, which makes all its texts unreadable.
+"""
 
 from collections.abc import Iterable
 from datetime import date
@@ -18,7 +21,7 @@ CODE = "complaint"
 
 
 def register_complaints() -> None:
-    """Called once, while the application starts."""
+    """Register complaints as a kind of document for disposal. Called once at startup."""
     kinds.register(kinds.Kind(code=CODE, label="苦情", model=Complaint, finished=_finished, erase=_erase))
     pre_save.connect(_check_extension, sender=DisposalItem)
 
@@ -40,7 +43,10 @@ def _erase(pk: int, on: date, actor: Actor) -> int:
 
 
 def _check_extension(instance: DisposalItem, **kwargs: Any) -> None:
-    """The reason of an extension stays in clear for good."""
+    """Raise ValidationError if the reason for extending a complaint's retention identifies the complainant.
+
+    That reason is stored unencrypted and permanently.
+    """
     if instance.kind == CODE and instance.status == ItemStatus.EXTENDED:
         for row in Complaint.objects.exclude(status=ComplaintStatus.ERASED).filter(pk=instance.document):
             refuse_name(row, "reason", instance.reason)

@@ -1,4 +1,4 @@
-"""The writes of a complaint. No typed text reaches the trail in clear, not even a reason."""
+"""Services that write complaints. No free text reaches the audit trail unencrypted, not even a reason."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -41,9 +41,12 @@ FACTS = ("received_on", "channel", "topic", "department")
 
 @transaction.atomic
 def receive_complaint(*, values: Mapping[str, Any], on: date, actor: Actor) -> Complaint:
-    """苦情の受付: `values` by FACTS, PERSON and `text`. Raises ValidationError."""
+    """Register a new complaint (苦情の受付) with the next number of its fiscal year.
+
+    The keys of `values` are those in FACTS and PERSON, and `text`. Raises ValidationError.
+    """
     rules.require_action(actor, "receive_complaint")
-    Ward.objects.select_for_update().first()  # so that two receipts do not take one number
+    Ward.objects.select_for_update().first()  # so that two complaints received at once do not get the same number
     facts = {name: values.get(name) for name in FACTS}
     texts = {name: values.get(name, "").strip() for name in (*PERSON, "text")}
     _require_past(on, received_on=values["received_on"])
@@ -56,7 +59,10 @@ def receive_complaint(*, values: Mapping[str, Any], on: date, actor: Actor) -> C
 
 @transaction.atomic
 def edit_complaint(complaint: Complaint, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor) -> Complaint:
-    """苦情の編集: `values` by FACTS and `text`; the number stays. Raises StaleEdit, ValidationError."""
+    """Update a complaint's facts and text, keeping its number.
+
+    The keys of `values` are those in FACTS, and `text`. Raises StaleEdit, ValidationError.
+    """
     row = lock_and_authorize(complaint, actor, "edit_complaint", ["key"])
     row.check_lock(lock)
     _require_past(on, received_on=values["received_on"])
@@ -66,14 +72,17 @@ def edit_complaint(complaint: Complaint, *, values: Mapping[str, Any], lock: int
     for name in FACTS:
         setattr(row, name, values[name])
     if values["text"].strip() != row.opened("text"):
-        row.is_no_leak = False  # that was judged on other facts
+        row.is_no_leak = False  # the decision that there was no leak was based on the old text
     row.seal(text=values["text"])
     return row.store_as(actor, action="edit_complaint")
 
 
 @transaction.atomic
 def look_at_complainant(complaint: Complaint, *, purpose: str, actor: Actor) -> dict[str, str]:
-    """申出者の閲覧: PERSON in clear; the look is logged with its purpose. Raises ValidationError."""
+    """Log the access with its purpose, and return the complainant's decrypted name, address and phone number.
+
+    Raises ValidationError.
+    """
     row = lock_and_authorize(complaint, actor, "look_at_complainant", ["key"])
     if not purpose.strip():
         raise ValidationError({"purpose": "目的を入力してください。"})
@@ -83,7 +92,7 @@ def look_at_complainant(complaint: Complaint, *, purpose: str, actor: Actor) -> 
 
 
 def note_reading(complaint: Complaint, *, actor: Actor) -> None:
-    """Log that `actor` has the texts before them; once a day."""
+    """Log that `actor` has viewed the complaint's texts, at most once per day."""
     today = complaint.looks.filter(user=actor.pk, purpose="", looked_at__date=timezone.localdate())
     if not today.exists():
         _log(complaint, "", actor, "read_complaint")
@@ -91,7 +100,10 @@ def note_reading(complaint: Complaint, *, actor: Actor) -> None:
 
 @transaction.atomic
 def edit_complainant(complaint: Complaint, *, lock: int, actor: Actor, **person: str) -> Complaint:
-    """申出者の編集: PERSON in clear. Raises StaleEdit, ValidationError."""
+    """Update the complainant's name, address and phone number, which are passed unencrypted.
+
+    Raises StaleEdit, ValidationError.
+    """
     row = lock_and_authorize(complaint, actor, "edit_complainant", ["key"])
     row.check_lock(lock)
     row.seal(**{name: person[name] for name in PERSON})
@@ -100,7 +112,10 @@ def edit_complainant(complaint: Complaint, *, lock: int, actor: Actor, **person:
 
 @transaction.atomic
 def add_complaint_note(complaint: Complaint, *, noted_on: date, text: str, on: date, actor: Actor) -> ComplaintNote:
-    """経過の追加; the same again (two clicks) gives the first one back. Raises ValidationError."""
+    """Add a progress note (経過) to the complaint. A duplicate submission returns the existing note.
+
+    Raises ValidationError.
+    """
     row = lock_and_authorize(complaint, actor, "add_complaint_note", ["key"])
     _require_past(on, row, noted_on=noted_on)
     same_day = row.notes.filter(noted_on=noted_on, is_removed=False)
@@ -110,7 +125,7 @@ def add_complaint_note(complaint: Complaint, *, noted_on: date, text: str, on: d
 
 @transaction.atomic
 def remove_complaint_note(complaint: Complaint, *, note: int, reason: str, on: date, actor: Actor) -> Complaint:
-    """経過の取消し. Raises DomainError, ReasonRequired."""
+    """Soft-delete the complaint's progress note with the id `note`. Raises DomainError, ReasonRequired."""
     row = lock_and_authorize(complaint, actor, "remove_complaint_note", ["key"])
     found = row.notes.filter(pk=note, is_removed=False).first()
     if found is None:
@@ -125,7 +140,10 @@ def remove_complaint_note(complaint: Complaint, *, note: int, reason: str, on: d
 def answer_complaint(
     complaint: Complaint, *, closed_on: date, result: str, answer: str, on: date, actor: Actor
 ) -> Complaint:
-    """回答の登録, which closes it. Raises ValidationError."""
+    """Record the answer to the complainant, close the complaint and notify the departments that it was referred to.
+
+    Raises ValidationError.
+    """
     row = lock_and_authorize(complaint, actor, "answer_complaint", ["key"])
     _require_past(on, row, closed_on=closed_on)
     if result != Result.UNANSWERED and not answer.strip():
@@ -133,7 +151,7 @@ def answer_complaint(
     row.status, row.closed_on, row.result = ComplaintStatus.ANSWERED, closed_on, result
     row.seal(answer=answer)
     row.store_as(actor, action="answer_complaint")
-    # Each department reads the result on its own referral; it may not open the complaint.
+    # Link each department to its own referral, because it may not open the complaint.
     text = f"{row}の対応が終了しました。結果：{Result(result).label}"
     standing = row.referrals.filter(is_removed=False).select_related("department").order_by("pk")
     for referral in {one.department_id: one for one in standing}.values():
@@ -143,7 +161,7 @@ def answer_complaint(
 
 @transaction.atomic
 def cancel_complaint(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
-    """苦情の取消し, of one entered by mistake; its number is not given again. Raises ReasonRequired."""
+    """Cancel a complaint that was entered by mistake. Its number is not reused. Raises ReasonRequired."""
     row = lock_and_authorize(complaint, actor, "cancel_complaint", ["key"])
     _note_reason(row, reason, on, actor, "cancel_complaint")
     row.status, row.closed_on = ComplaintStatus.CANCELLED, on
@@ -152,7 +170,7 @@ def cancel_complaint(complaint: Complaint, *, reason: str, on: date, actor: Acto
 
 @transaction.atomic
 def reopen_complaint(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
-    """対応の再開, after an answer or a cancellation. The answer becomes a note. Raises ReasonRequired."""
+    """Reopen an answered or cancelled complaint, keeping any previous answer as a note. Raises ReasonRequired."""
     row = lock_and_authorize(complaint, actor, "reopen_complaint", ["key"])
     _note_reason(row, reason, on, actor, "reopen_complaint")
     if row.status == ComplaintStatus.ANSWERED and row.answer and row.closed_on:
@@ -164,7 +182,10 @@ def reopen_complaint(complaint: Complaint, *, reason: str, on: date, actor: Acto
 
 @transaction.atomic
 def keep_early_closings(*, actor: Actor) -> None:
-    """Mark the complaints that were answered up to 0.4.0, whose signed answers lack the later columns."""
+    """Set `is_closed_early` on the complaints that were answered in release 0.4.0 or earlier.
+
+    They are recognized by their signed history rows, which lack the columns added later.
+    """
     signed = Link.objects.filter(table=Complaint.history.model._meta.db_table, content__contains='"is_no_leak":')
     later = Complaint.history.filter(action="answer_complaint", history_id__in=signed.values("row"))
     answered = Complaint.objects.select_for_update().filter(status=ComplaintStatus.ANSWERED, is_closed_early=False)
@@ -177,7 +198,10 @@ def keep_early_closings(*, actor: Actor) -> None:
 def refer_complaint(
     complaint: Complaint, *, department: Department, text: str, due_on: date, on: date, actor: Actor
 ) -> ComplaintReferral:
-    """所管課への照会; the same again (two clicks) gives the first one back. Raises ValidationError."""
+    """Refer the complaint to a department (所管課への照会). A duplicate submission returns the existing referral.
+
+    Raises ValidationError.
+    """
     row = lock_and_authorize(complaint, actor, "refer_complaint", ["key"])
     there: ComplaintReferral | None = row.referrals.waiting().filter(department=department).first()
     if there and (there.opened("text"), there.due_on) == (text.strip(), due_on):
@@ -194,7 +218,7 @@ def refer_complaint(
 
 @transaction.atomic
 def answer_complaint_referral(referral: ComplaintReferral, *, answer: str, on: date, actor: Actor) -> ComplaintReferral:
-    """課の回答; a further one corrects it. Raises DomainError, ValidationError."""
+    """Save the department's answer to a referral, replacing any earlier answer. Raises DomainError, ValidationError."""
     referral = _locked_referral(referral, actor, "answer_complaint_referral")
     if not answer.strip():
         raise ValidationError({"answer": "回答を入力してください。"})
@@ -204,7 +228,7 @@ def answer_complaint_referral(referral: ComplaintReferral, *, answer: str, on: d
 
 @transaction.atomic
 def cancel_complaint_referral(referral: ComplaintReferral, *, reason: str, on: date, actor: Actor) -> ComplaintReferral:
-    """照会の取消し: the department no longer reads it. Raises DomainError, ReasonRequired."""
+    """Cancel a referral, so that the department cannot read its texts. Raises DomainError, ReasonRequired."""
     referral = _locked_referral(referral, actor, "cancel_complaint_referral")
     _note_reason(referral.complaint, reason, on, actor, "cancel_complaint_referral")
     return referral.store_as(actor, action="cancel_complaint_referral", reason=STAND_IN, is_removed=True)
@@ -219,7 +243,10 @@ def _locked_referral(referral: ComplaintReferral, actor: Actor, action: str) -> 
 
 @transaction.atomic
 def report_complaint_incident(complaint: Complaint, *, on: date, actor: Actor, **report: Any) -> Incident:
-    """事故の報告 from a complaint. An incident's texts are in clear, so none may name the complainant."""
+    """Report a new incident (事故) from the complaint and link the two.
+
+    An incident's texts are not encrypted, so a text that identifies the complainant raises ValidationError.
+    """
     row = lock_and_authorize(complaint, actor, "report_complaint_incident", ["key"])
     if row.standing_incident:
         raise DomainError("この苦情は、事故として報告済みです。苦情のページから開いてください。")
@@ -235,7 +262,7 @@ def report_complaint_incident(complaint: Complaint, *, on: date, actor: Actor, *
 def link_complaint_incident(
     complaint: Complaint, *, incident: Incident | None, lock: int, on: date, actor: Actor
 ) -> Complaint:
-    """Link an incident that is reported already. None removes the link. Raises StaleEdit, ValidationError."""
+    """Link the complaint to an existing incident. None removes the link. Raises StaleEdit, ValidationError."""
     row = lock_and_authorize(complaint, actor, "link_complaint_incident", ["key"])
     row.check_lock(lock)
     require_linkable(incident, actor, on)
@@ -244,7 +271,10 @@ def link_complaint_incident(
 
 @transaction.atomic
 def dismiss_complaint_leak(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
-    """報告不要: it tells of no leak. Raises DomainError, ReasonRequired."""
+    """Record that the complaint involves no leak and needs no incident report (報告不要).
+
+    Raises DomainError, ReasonRequired.
+    """
     row = lock_and_authorize(complaint, actor, "dismiss_complaint_leak", ["key"])
     if not row.has_open_leak:
         raise DomainError("この苦情は、報告の要否の確認待ちではありません。苦情のページを確認してください。")
@@ -254,7 +284,7 @@ def dismiss_complaint_leak(complaint: Complaint, *, reason: str, on: date, actor
 
 @transaction.atomic
 def undo_leak_dismissal(complaint: Complaint, *, reason: str, on: date, actor: Actor) -> Complaint:
-    """報告不要の取消し. Raises DomainError, ReasonRequired."""
+    """Undo the decision that the complaint needs no incident report (報告不要). Raises DomainError, ReasonRequired."""
     row = lock_and_authorize(complaint, actor, "undo_leak_dismissal", ["key"])
     if not row.is_no_leak:
         raise DomainError("この苦情は、報告不要とされていません。苦情のページを確認してください。")
@@ -282,7 +312,7 @@ def _log(row: Complaint, purpose: str, actor: Actor, action: str) -> None:
 
 
 def _require_past(on: date, row: Complaint | None = None, **days: date) -> None:
-    """Not after `on`, and not before the receipt of `row`."""
+    """Raise ValidationError if any of `days` is after `on`, or before the complaint `row` was received."""
     for name, day in days.items():
         if day > on:
             raise ValidationError({name: f"本日（{format_date(on)}）までの日にしてください。"})

@@ -1,4 +1,4 @@
-"""What waits of complaints."""
+"""Declares the home page's to-do items for complaints."""
 
 from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
@@ -7,7 +7,8 @@ from django.urls import reverse_lazy
 from nerima_core.web.tasks import Calendar, Task, TaskSource, register
 from oversight.complaints.models import OPEN_LEAK, Complaint, ComplaintNote, ComplaintReferral, ComplaintStatus, Result
 
-# Its department has not been asked. Closing it as 取扱いを改善 is a promise in that department's name.
+# Matches a complaint that was not referred to its department. An answered one counts too if its result is "handling
+# improved" (取扱いを改善), because that is a promise made in the department's name.
 _UNREFERRED = Q(
     Q(status=ComplaintStatus.OPEN) | Q(status=ComplaintStatus.ANSWERED, result=Result.CORRECTED),
     ~Exists(ComplaintReferral.objects.standing().filter(complaint=OuterRef("pk"), department=OuterRef("department"))),
@@ -19,7 +20,10 @@ _REOPENINGS = ComplaintNote.history.filter(complaint_id=OuterRef("pk"), action="
 
 @register
 class OpenComplaints(TaskSource):
-    """The Act sets no term, so the target day is counted from the receipt or the last reopening."""
+    """The to-do items for open complaints that need an answer.
+
+    The Act sets no deadline, so the target date is counted from the receipt or the last reopening.
+    """
 
     code, title, order = "complaints", "対応中の苦情", 115
     verb, button, form, assumed_days = "苦情に回答する", "回答", "answer_complaint", 14
@@ -40,7 +44,7 @@ class ComplaintsToRefer(OpenComplaints):
 
 @register
 class PossibleLeaks(OpenComplaints):
-    """An answer to the complainant does not settle it."""
+    """The to-do items for complaints that may indicate a leak. Answering the complainant does not clear them."""
 
     code, title, order = "complaint_leaks", "報告の要否が未確認の苦情", 14
     verb = "苦情の報告の要否を確認する"
@@ -48,7 +52,7 @@ class PossibleLeaks(OpenComplaints):
     form = ""
     assumed_days = 0
     actions, list_url = ("dismiss_complaint_leak",), reverse_lazy("complaint_list")
-    is_urgent = True  # the days for a leak's 速報 may be running
+    is_urgent = True  # the period for a leak's prompt report (速報) may already be running
     arose = F("received_on")
     queryset = Complaint.objects.filter(OPEN_LEAK)
 

@@ -1,4 +1,4 @@
-"""What a database of an earlier release needs beyond its migrations. A migration cannot write to the audit trail."""
+"""Updates complaints from an earlier release after migrating, because a migration cannot write to the audit trail."""
 
 import logging
 
@@ -13,10 +13,10 @@ logger = logging.getLogger("complaints.upgrading")
 
 
 def after_migrate(using: str, **kwargs: object) -> None:
-    """Receiver of `post_migrate`; does nothing before the last migration is applied."""
+    """Mark the complaints that an earlier release closed, once all migrations are applied. Receives `post_migrate`."""
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     try:
         keep_early_closings(actor=SYSTEM)
-    except WrongKeys:  # a restore is rehearsed without the ward's keys
+    except WrongKeys:  # a restore can be rehearsed without the municipality's keys
         logger.warning("鍵が合わないため、対応済みの苦情は更新していません。鍵を設定して migrate を実行してください。")

@@ -1,4 +1,4 @@
-"""The pages of complaints, under complaints/."""
+"""URLs of the complaint pages, under complaints/."""
 
 from django.urls import path
 

@@ -1,4 +1,4 @@
-"""The pages of complaints."""
+"""Views for complaints and their referrals to departments."""
 
 from typing import Any
 
@@ -35,7 +35,7 @@ _ACTIONS = [
 
 
 class ComplaintListView(ListView):
-    """Without any text, so that it needs no key and logs no look."""
+    """The list of complaints. It shows no encrypted text, so it needs no key and logs no access."""
 
     title = "苦情"
     caption = "個人情報の取扱いに関する苦情。受付日の新しい順。"
@@ -65,7 +65,10 @@ class ComplaintListView(ListView):
 @require_GET
 @confidential
 def view_complaint(request: HttpRequest, pk: int) -> HttpResponse:
-    """The texts for the office, which is logged; for an auditor the facts and the looks."""
+    """Show a complaint's page.
+
+    The office sees its texts, and that access is logged. An auditor sees only the facts and the access log.
+    """
     user: Any = request.user
     row: Any = rules.find(_COMPLAINTS, user, "view_complaint", pk=pk)
     incident, is_open_leak = row.standing_incident, row.has_open_leak
@@ -128,7 +131,7 @@ class LookAtComplainantView(ComplaintFormView):
     submit_label = "表示"
 
     def succeed(self, result: Any) -> HttpResponse:
-        """The person is the response itself: no URL shows it again."""
+        """Render the complainant's details directly instead of redirecting, so that no URL can show them again."""
         form = forms.ComplainantForm(initial=result | {"lock": self.object.lock})
         may_edit = rules.may_on(self.user, "edit_complainant", self.object)
         context = {"complaint": self.object, "form": form, "may_edit": may_edit}
@@ -139,10 +142,13 @@ class EditComplainantView(ComplaintFormView):
     form_class = forms.ComplainantForm
     service = services.edit_complainant
     heading = "申出者の編集"
-    http_method_names = ["post"]  # the form is on the page of a look
+    http_method_names = ["post"]  # the form is shown by LookAtComplainantView
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Any]:
-        """Showing the stored person would be a look without a purpose."""
+        """Report an edit conflict as a form error, without comparing values.
+
+        Showing the stored complainant would be an access without a logged purpose.
+        """
         form.add_error(None, "別の画面で先に保存されています。申出者をもう一度表示して、内容を確認してください。")
         return []
 
@@ -232,7 +238,10 @@ class ReportIncidentView(ComplaintFormView):
         return {"actor": self.user, "may_accept": True}
 
     def get_initial(self) -> dict[str, Any]:
-        """Of the texts only one that was written for others to read."""
+        """Prefill the incident report from the complaint.
+
+        The summary comes from the last referral, because that text was written for others to read.
+        """
         row, referral = self.object, self.object.referrals.standing().last()
         summary = referral.opened("text") if referral else ""
         return {"department": row.department_id, "noticed_on": format_date(row.received_on), "summary": summary}
@@ -271,7 +280,11 @@ class ReferComplaintView(ComplaintFormView):
 
 
 def _texts_of(referral: ComplaintReferral) -> dict[str, str]:
-    """None of one that was cancelled, since it may have gone to the wrong department."""
+    """Return the referral's decrypted text and answer, or an error message under "fault" if the key is missing.
+
+    Returns {} if the referral or the complaint was cancelled, or the complaint erased. A cancelled referral may have
+    gone to the wrong department.
+    """
     if referral.is_removed or referral.complaint.status not in STANDING:
         return {}
     try:
@@ -283,7 +296,7 @@ def _texts_of(referral: ComplaintReferral) -> dict[str, str]:
 @require_GET
 @confidential
 def view_complaintreferral(request: SignedInRequest, pk: int) -> HttpResponse:
-    """All that a department sees of a complaint."""
+    """Show a referral's page, which is all that a department sees of a complaint."""
     row = rules.find(_REFERRALS, request.user, "view_complaintreferral", pk=pk)
     actions = [] if row.is_removed else ["answer_complaint_referral", "cancel_complaint_referral"]
     context = {"referral": row, "may": rules.allowed(request.user, actions, row), **_texts_of(row)}

@@ -1,1 +1,1 @@
-"""安全管理措置: the yearly duties of each 課."""
+"""Safeguards (安全管理措置): tracks each section's yearly security duties, such as training and self-checks."""

@@ -2,7 +2,9 @@ from django.apps import AppConfig
 
 
 class SafeguardsConfig(AppConfig):
-    """安全管理措置: the yearly duties of each 課, and one board of how far they are."""
+    """The app for safeguards (安全管理措置): each section's yearly security duties, and a board that shows their
+    progress.
+    """
 
     name = "oversight.safeguards"
     verbose_name = "安全管理措置"

@@ -1,4 +1,6 @@
-"""受講記録の表: an e-learning list as a register, matched with the roster by staff number."""
+"""Imports training attendance (受講記録) from an e-learning system's list, matching it to the roster by
+staff number.
+"""
 
 import re
 import uuid
@@ -31,7 +33,7 @@ from oversight.safeguards.services.attendance import Sheet
 CODE, ACTION = "attendance", "import_attendance"
 COURSE, TITLE, RESULT, DAY = "登録先の研修", "研修名", "受講状況", "受講した日"
 ATTENDED, ABSENT, EXCUSED = "修了", "未受講", "免除"
-# Over `name_key`, which has katakana for hiragana and small letters.
+# These patterns are matched against `name_key`, which converts hiragana to katakana and letters to lower case.
 _RESULTS = {
     ATTENDED: r"(受講|学習)?(修了|完了|終了|済|合格)(済)?ミ?|受講|補講|出席|[○〇◯✓]|100(\.0*)?%|completed?|passed",
     ABSENT: r"|未.*|(受講|学習|進行|実施)中|不合格|欠席|期限切レ|期限超過|[×✕x-]|[0-9]{1,2}(\.[0-9]*)?%|incomplete"
@@ -44,63 +46,64 @@ NO_RESULT = Question(
     True,
     is_lasting=True,
 )
-_TIME = re.compile(r"[\d:時分秒\s]+")  # which every system writes behind its days
+_TIME = re.compile(r"[\d:時分秒\s]+")  # a time of day, which e-learning systems append to their dates
 Row = dict[str, str | None]
 
 
 def label_of(course: Course) -> str:
-    """A course as a cell names it."""
+    """Return the label that identifies the course in an imported table: its fiscal year and title."""
     return f"{course.plan.year_label} {course.title}"
 
 
 def options_for(course: Course, attended_on: date | None) -> Options:
-    """What is said of a list before it is read."""
+    """Return import options that apply the course, and the attendance date if given, to the rows of a list."""
     constants = {COURSE: label_of(course)} | ({DAY: format_date(attended_on)} if attended_on else {})
     return Options(constants=constants)
 
 
 class CourseCell(Choice):
-    """A course of a year that is not closed."""
+    """An import cell that selects a course of a fiscal year that is not closed."""
 
     def __init__(self) -> None:
         Text.__init__(self)
 
     def same(self, old: object, new: object) -> bool:
-        """Whether it is the same course."""
         return old == new
 
     @cached_property
     def labels(self) -> dict[Course, str]:  # type: ignore[override]
-        """Read when the first is asked for."""
+        """The label of each course that can be selected, loaded on first use."""
         courses = Course.objects.standing().filter(plan__closed_on=None).select_related("plan")
         return {course: label_of(course) for course in courses}
 
     @cached_property
     def codes(self) -> dict[str, Course]:  # type: ignore[override]
-        """By their labels."""
+        """A dict from normalized label to course."""
         return {name_key(label): course for course, label in self.labels.items()}
 
 
 class ResultCell(Text):
-    """One of the three results, in the words of any e-learning system."""
+    """An import cell that reads an e-learning system's status text as attended, absent or excused."""
 
     def clean(self, value: object, row: object = None, **kwargs: object) -> str:
-        """An empty cell is an absence."""
+        """Return ATTENDED, ABSENT or EXCUSED for the cell's text. An empty cell means ABSENT.
+
+        Raises UnknownValueError for any other text.
+        """
         key = name_key(plain(value))
         if result := next((result for result, words in _RESULTS.items() if re.fullmatch(words, key)), ""):
             return result
         raise UnknownValueError(f"受講状況「{plain(value)[:20]}」は、修了、未受講、免除のどれですか。", _RESULTS)
 
     def options(self) -> list[str]:
-        """The three."""
         return list(_RESULTS)
 
 
 class CourseDay(Day):
-    """A day, which may leave its year to the course; that column is read first."""
+    """An import cell for a date. A missing year is taken from the row's course, whose column is read first."""
 
     def clean(self, value: object, row: object = None, *, draft: Draft | None = None, **kwargs: object) -> date | None:
-        """Without its time."""
+        """Return the cell's date without its time, or None if the cell is empty."""
         course = draft.values.get("course") if draft else None
         return day_in(
             plain(value), Around.fiscal_year(course.plan.fiscal_year if course else fiscal_year.of(localdate()))
@@ -108,7 +111,10 @@ class CourseDay(Day):
 
 
 class AttendanceResource(RegisterResource):
-    """受講記録の表. A row that is not entered counts as 登録なし, with a remark that says why."""
+    """The import of a training attendance list (受講記録).
+
+    A row that is skipped is counted as "not registered" (登録なし), with a remark that says why.
+    """
 
     course = Column("course", COURSE, CourseCell(), required=True, note="列がなければ、つぎの画面で選択します")
     staff = Column("staff", "職員番号", Name(), required=True, also=PERSON["number"], note="名簿と照合します")
@@ -133,21 +139,24 @@ class AttendanceResource(RegisterResource):
         self.token = token or uuid.uuid4()
 
     def open_book(self, dataset: Dataset) -> None:
-        """The courses that the list names; a course's roster is read with its first row."""
+        """Note whether the list has dates and which course titles it names. Rosters are loaded later, on first use."""
         self.sheets: dict[Course, Sheet] = {}
         self.has_days = any(record.file_text(DAY) for record in self.records)
         self.titles = {name_key(text) for text in dataset[TITLE] if text} if TITLE in dataset.headers else set()
 
     def find(self, draft: Draft, row: Row) -> Faults:
-        """Nothing is changed, so no row has a key."""
+        # This import only adds rows, so there is no stored row to look up.
         return {}
 
     def title_of(self, draft: Draft, row: Row) -> str:
-        """The staff number."""
+        """Return the row's staff number as its title."""
         return plain(row["職員番号"])[:60]
 
     def settle(self, draft: Draft) -> None:
-        """Enter the row, or say why not; `life` keeps what is wrong with it."""
+        """Queue the row's attendance for saving, or add a remark that says why it is skipped.
+
+        Errors are stored in `draft.life`.
+        """
         draft.remarks = [one for one in draft.remarks if not _TIME.fullmatch(one.facts.get("unused", ""))]
         try:
             draft.life = {} if (why := self._why_not(draft)) else self._enter(draft)
@@ -177,7 +186,11 @@ class AttendanceResource(RegisterResource):
         return "未受講の" if values["result"] == ABSENT else "登録済みの" * (people[0].number in sheet.entered)
 
     def _guess(self, draft: Draft, *, is_entered: bool) -> str:
-        """Without a result only a 修了日 is proof, and not beside a column that may contradict it."""
+        """Infer ATTENDED or ABSENT from the dates of a row that has no result column.
+
+        Only a completion date (修了日) counts as proof, and only if no unmapped column could contradict it. Otherwise
+        the user is asked to confirm an attendance.
+        """
         record, is_finished = draft.record, "finished_on" in draft.values
         has_day = draft.values.get("day") and DAY not in record.given
         if not (draft.values["finished_on"] if is_finished else has_day or not self.has_days):
@@ -210,14 +223,13 @@ class AttendanceResource(RegisterResource):
         return {}
 
     def faults_of(self, draft: Draft) -> Faults:
-        """As `settle` has found them."""
+        """Return the errors that `settle` found in the row."""
         return dict(draft.life)
 
     def kind_of(self, draft: Draft) -> str:
-        """Always 新規."""
         return "新規"
 
     def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
-        """Under one token, so that they can be cancelled together."""
+        """Save the new attendance rows. They share one token, so that they can be cancelled together."""
         rows = [row for sheet in self.sheets.values() for row in sheet.rows]
         bulk.create_all_as(rows, actor, action=ACTION, reason=reason)

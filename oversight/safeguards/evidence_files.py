@@ -1,4 +1,4 @@
-"""The files that show that a 否 was remedied."""
+"""Declares the file purpose for uploads that prove that an unmet (否) self-check item was remedied."""
 
 from nerima_core.files import purposes
 from nerima_core.files.kinds import ATTACHMENTS

@@ -1,4 +1,6 @@
-"""The module 自己点検・研修, which has the board."""
+"""Registers self-checks and training (自己点検・研修), with the safeguards board, as a feature that can be switched
+off.
+"""
 
 from nerima_core.organization.features import Module, register
 from nerima_core.organization.permissions import PARTS

@@ -1,4 +1,4 @@
-"""A roster as rows of named cells. Other columns are never kept."""
+"""Reads a staff roster from a CSV or Excel file into rows of named cells. Unknown columns are never stored."""
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -20,7 +20,7 @@ from nerima_core.common.wareki import Precision
 from nerima_core.exchange.departments import HEADINGS as DEPARTMENT_HEADINGS
 from nerima_core.exchange.rows import DITTO
 
-Headings = Mapping[str, Sequence[str]]  # by a cell's name; of several in one table, the first in this order holds
+Headings = Mapping[str, Sequence[str]]  # accepted headings by cell name; if a table has several, the first listed wins
 PERSON = {
     "number": (
         "職員番号", "職員コード", "職員ID", "職員No", "職員No.", "職番", "社員番号", "利用者名", "受講者ID",
@@ -42,7 +42,7 @@ _HEADER_WITHIN, _FAULTS_SHOWN = 30, 20
 
 
 class RosterLine(NamedTuple):
-    """A row: where it stands (「3行目」), and a cell for each column that the table has."""
+    """One roster row: its location for messages (such as 「3行目」), and its cell texts by column name."""
 
     place: str
     cells: Mapping[str, str]
@@ -50,14 +50,14 @@ class RosterLine(NamedTuple):
 
 @dataclass
 class Lines:
-    """A table, and sentences about what was left out of it."""
+    """The rows read from a roster file, with notes about what was skipped."""
 
     rows: list[RosterLine] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
 
 
 def read_lines(filename: str, content: bytes, headings: Headings) -> Lines:
-    """Of every visible sheet that has a column of staff numbers. Raises TableError."""
+    """Read the rows of every visible worksheet that has a staff number column. Raises TableError."""
     book, found = read_as_seen(filename, content), Lines()
     sheets = [sheet for sheet in book.sheets if not sheet.is_hidden and sheet.rows]
     for sheet in sheets:
@@ -105,7 +105,10 @@ def _columns(row: SheetRow, headings: Headings) -> dict[str, int]:
 
 
 def each[T](lines: Iterable[RosterLine], read: Callable[[Mapping[str, str]], T]) -> list[T]:
-    """`read` of every row's cells. Raises one ValidationError that names the rows which it refused."""
+    """Call `read` on each row's cells and return the results.
+
+    Raises one ValidationError that names the rejected rows.
+    """
     values, faults = [], []
     for line in lines:
         try:
@@ -121,7 +124,7 @@ def each[T](lines: Iterable[RosterLine], read: Callable[[Mapping[str, str]], T])
 
 
 def day_in(text: str, around: Around) -> date | None:
-    """The day of a cell, without its time; None for an empty one. Raises ValueError."""
+    """Parse a cell's text as a date, ignoring any time. Returns None for an empty cell. Raises ValueError."""
     if not text.strip("-－―ー"):
         return None
     found = read_date(text, around).value

@@ -1,4 +1,4 @@
-"""The masters of the safeguards."""
+"""Registers the self-check items and the systems whose logs are reviewed as master data (マスタ管理)."""
 
 from django.utils import timezone
 

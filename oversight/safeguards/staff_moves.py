@@ -1,4 +1,4 @@
-"""The roster through a reorganisation (組織改正) and a table of moves (一括異動)."""
+"""Updates the roster of designated staff after a reorganization (組織改正) or bulk staff moves (一括異動)."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from copy import copy
@@ -28,7 +28,7 @@ from oversight.safeguards.models.roster import number_key
 
 
 def register_shares() -> None:
-    """Called when the application starts."""
+    """Register how each safeguards model is reassigned when departments are reorganized. Called at startup."""
     roster = Share("department", "責任者・担当者の指定", Way.MOVES, _roster, "view_designation", str, _reassign)
     reassignment.register(Designation, roster)
     reassignment.register(SelfCheck, Share("department", "自己点検票", Way.FOLLOWS, _sheets, "view_selfcheck", str))
@@ -58,14 +58,14 @@ def _reassign(row: Designation, successor: Department | None, *, on: date, actor
     same = Designation.objects.as_of(on).filter(
         department=successor, kind=row.kind, work_name=row.work_name, number=row.number, valid_to=None
     )
-    # Also where nothing goes on (an abolition, or somebody who served both of two merged departments), the
-    # continuation keeps the former end for `restore_roster`.
+    # Save a continuation even if it is removed at once (after an abolition, or for somebody who served both of two
+    # merged departments), because it stores the former end date for `restore_roster`.
     later.continues, later.is_removed = row, successor is None or same.exists()
     return later.save_as(actor, action="reorganize", reason=reason)
 
 
 def restore_roster(successors: Mapping[int, set[int]], on: date, write: WriteContext) -> None:
-    """After a cancelled reorganisation, a designation and its continuation are one again."""
+    """Merge each designation with its continuation again, after a reorganization is cancelled."""
     carried = Designation.objects.filter(continues__department__in=list(successors), valid_from__gte=on)
     rows: list[Designation] = []
     for later in carried.select_related("continues").order_by("pk"):
@@ -86,7 +86,7 @@ def _continued(row: Designation, department: Department | None, on: date) -> Des
 
 
 def _ended(row: Designation, on: date) -> Designation:
-    """One that would begin later never does."""
+    """End the designation on `on`, or mark it removed if it starts then or later. Does not save."""
     if row.valid_from < on:
         row.valid_to = on
     else:
@@ -96,18 +96,21 @@ def _ended(row: Designation, on: date) -> Designation:
 
 
 class RosterFollower:
-    """Who leaves a 課 loses its designations. Designating is for the new 課, so only その他の職員 go along."""
+    """The hook that updates the roster when staff move: a person who leaves a section loses their designations there.
+
+    Only "other staff" (その他の職員) are added to the new section, which makes its own designations.
+    """
 
     code, title = "safeguards", "責任者・担当者の名簿"
 
     def known(self, numbers: Collection[str], on: date) -> Mapping[str, str]:
-        """Those of `numbers` that the roster lists."""
+        """Return a dict from staff number to name, for the `numbers` that are on the roster on or after `on`."""
         listed = Designation.objects.lasting(on).exclude(number="").values_list("number", "name")
         names = {number_key(number): name for number, name in listed}
         return {number: names[number_key(number)] for number in numbers if number_key(number) in names}
 
     def preview(self, moves: Sequence[Move], on: date) -> Sequence[str]:
-        """A sentence for each designation that ends."""
+        """Return a sentence for each designation that the moves would end."""
         return [
             f"{row}：{format_date(on)}に{f'{row.department.name}の' if row.department else ''}指定を解除します。"
             + (f"{'、'.join(one.name for one in targets)}の名簿に加えます。" if targets else "")
@@ -115,7 +118,10 @@ class RosterFollower:
         ]
 
     def save(self, moves: Sequence[Move], on: date, write: WriteContext) -> Any:
-        """Returns the former end of each ended row, and the new rows."""
+        """End the designations of the staff who move, and add "other staff" to their new sections.
+
+        Returns the data that `cancel` needs: each ended row's former end date, and the ids of the new rows.
+        """
         leaving = list(_leaving(moves, on))
         ends = {row.pk: row.valid_to and row.valid_to.isoformat() for row, _ in leaving}
         begun = [_continued(row, one, on) for row, targets in leaving for one in targets]
@@ -124,7 +130,7 @@ class RosterFollower:
         return {"ended": list(ends.items()), "begun": [row.pk for row in begun]}
 
     def cancel(self, saved: Any, on: date, write: WriteContext) -> None:
-        """An end that somebody has changed since stays as they set it."""
+        """Undo `save`, given the data that it returned. An end date that somebody has changed since is kept."""
         ends = dict(saved["ended"])
         rows = list(Designation.objects.select_for_update().filter(pk__in=[*ends, *saved["begun"]]))
         for row in rows:
@@ -137,7 +143,7 @@ class RosterFollower:
 
 
 def _leaving(moves: Sequence[Move], on: date) -> Iterator[tuple[Designation, list[Department]]]:
-    """Each designation that ends, and where it goes on."""
+    """Yield each designation that the moves end, with the departments in which it continues."""
     by_number = {number_key(move.number): move for move in moves}
     ties = list(Succession.objects.filter(on__lte=on).values_list("before_id", "after_id"))
     rows = list(Designation.objects.lasting(on).exclude(number="").select_related("department"))

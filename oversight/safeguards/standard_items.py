@@ -1,4 +1,7 @@
-"""The default items of the self-check. No statute lists any: they follow its duties, and the wording is ours."""
+"""Defines the default self-check items.
+
+No statute lists any, so they are this project's wording of the legal duties.
+"""
 
 from typing import Any
 
@@ -22,7 +25,10 @@ _SAFEGUARDS = [
 
 
 def standard_items() -> list[dict[str, Any]]:
-    """The audit items that rest on the Act, then the guideline's safeguards."""
+    """Return the field values of the default self-check items.
+
+    The audit items based on the Act come first, then the safeguards of the My Number guideline.
+    """
     of_the_act = [one for one in audit_items() if one["source_note"].startswith("個人情報の保護に関する法律")]
     rows = [(one["text"], one["source_note"], one["register"]) for one in of_the_act]
     rows = [(text, note, "" if register in AUDITED_ONLY else register) for text, note, register in rows]

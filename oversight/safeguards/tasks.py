@@ -1,4 +1,4 @@
-"""What waits of the safeguards."""
+"""Declares the home page's to-do items for safeguards."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -29,7 +29,7 @@ _VERBS = {"指定": "マイナンバーを扱う職員を名簿に登録する",
 
 @register
 class SelfChecks(TaskSource):
-    """To be answered, or to be approved."""
+    """The to-do items for self-checks that need to be answered or approved."""
 
     code, title, order = "self_checks", "自己点検", 106
     verb = "自己点検を承認する"
@@ -48,7 +48,9 @@ class SelfChecks(TaskSource):
 
 @register
 class Remedies(TaskSource):
-    """A 否 that the department has to remedy, or whose remedy the office has to confirm."""
+    """The to-do items for unmet (否) self-check answers, which the department must remedy and the office
+    then confirm.
+    """
 
     code, title, order = "self_check_remedies", "自己点検の改善事項", 107
     verb = "改善の報告を確認する"
@@ -80,7 +82,11 @@ class Remedies(TaskSource):
 
 @register
 class Anomalies(TaskSource):
-    """The head has it too, and may report it; only the office dismisses it. No line quotes what was found."""
+    """The to-do items for unresolved anomalies found in log reviews.
+
+    The department head sees them too and may report an incident, but only the office can dismiss one. The items never
+    quote the anomaly.
+    """
 
     code, title, order = "log_anomalies", "ログの点検で見つかった異常", 13
     verb = "ログの異常を確認する"
@@ -89,7 +95,7 @@ class Anomalies(TaskSource):
     actions, roles, counted_in = ("edit_log_review",), [Role.OFFICE, Role.HEAD], _BOARD
     detail, related = "{row.system.department.full_name}", ["system__department__parent"]
     due, counts_down = "reviewed_on", False
-    is_urgent = True  # the days for a leak's 速報 may be running
+    is_urgent = True  # the period for a leak's prompt report (速報) may already be running
     queryset = LogReview.objects.with_open_anomaly()
 
     def task(self, row: LogReview) -> Task:
@@ -98,7 +104,10 @@ class Anomalies(TaskSource):
 
 @register
 class YearsToClose(TaskSource):
-    """Until the office closes a year that has ended, its duties stay among the tasks of every 課."""
+    """The to-do items for past fiscal years whose safeguards plan is not closed.
+
+    Until the office closes a year, its open duties stay on every section's to-do list.
+    """
 
     code = "safeguards_to_close"
     title = "締め切っていない安全管理措置"
@@ -128,7 +137,10 @@ class YearsToClose(TaskSource):
 
 @register
 class YearsToStart(TaskSource):
-    """No 課 has a duty in the new year until the office starts it. The row is last year's plan."""
+    """The to-do item to start this fiscal year's safeguards plan. Its row is last year's plan.
+
+    No section has any duty in the new year until the office starts it.
+    """
 
     code = "safeguards_to_start"
     title = "開始していない安全管理措置"
@@ -159,7 +171,10 @@ class YearsToStart(TaskSource):
 
 @register
 class CoursesToPlan(TaskSource):
-    """Nobody owes any training in a year without a course."""
+    """The to-do item to plan a course, if this year's plan tracks training but has none.
+
+    Nobody is required to attend training in a year without a course.
+    """
 
     code = "courses_to_plan"
     title = "計画していない研修"
@@ -193,7 +208,7 @@ class _Owed(NamedTuple):
 
 @register
 class OwedDuties(TaskSource):
-    """Handlers to designate, absentees and logs to review, of the user's own 課."""
+    """The to-do items for the user's own sections: handlers to designate, staff to train and logs to review."""
 
     code, title, order = "safeguards", "安全管理措置", 105
     actions, roles, counted_in = ("safeguard_department",), SECTION_STAFF, _BOARD
@@ -226,14 +241,14 @@ class OwedDuties(TaskSource):
         )
 
     def outside_name(self, item: _Owed) -> str:
-        return _VERBS[item.button]  # its title can be the typed name of a course or a system
+        return _VERBS[item.button]  # the title may contain a user-entered name of a course or a system
 
     def dates(self, row: _Owed) -> Iterator[Due]:
         yield Due(row.due_on, _CALENDAR, row.title, row.url, [row.department], part=str(row.pk))
 
 
 def _key(kind: int, first: int, second: int) -> int:
-    """One number for what has no row of its own."""
+    """Combine three integers into a unique id for a to-do item that has no database row."""
     return (first * 1_000_000 + second) * 10 + kind
 
 

@@ -1,4 +1,4 @@
-"""The pages of the safeguards."""
+"""URLs of the safeguards pages."""
 
 from django.urls import path
 

@@ -1,4 +1,4 @@
-"""A 事務 and its business: its share goes with a transfer, and it stands on the registration."""
+"""Keep assessed works (事務) consistent with their activity when it is transferred or its registration is undone."""
 
 from collections.abc import Collection, Iterator
 from datetime import date
@@ -12,14 +12,16 @@ from registry.filing.procedure.undo_effects import Effect, named
 
 
 def shares_of(activity: int, departments: Collection[int], on: date) -> QuerySet:
-    """The departments' shares in the 事務 of the business that still have duties."""
+    """Return the WorkDepartment rows that link `departments` to the activity's assessed works with duties on `on`."""
     works = AssessedWork.objects.as_of(on).filter(activity=activity)
     rows = WorkDepartment.objects.standing().filter(department__in=departments, work__in=works)
     return rows.select_related("work").order_by("pk")
 
 
 def move_share(share: WorkDepartment, transferring: Transferring) -> None:
-    """The new department takes the old one's place in the list, unless it is in it already."""
+    """Replace an assessed work's department with the target of a transfer, or remove it if the target is already
+    listed.
+    """
     target = transferring.target
     others = WorkDepartment.objects.standing().filter(work=share.work_id).exclude(pk=share.pk)
     if others.filter(department=target).exists():
@@ -30,7 +32,9 @@ def move_share(share: WorkDepartment, transferring: Transferring) -> None:
 
 
 def works_in_the_way(version: ActivityVersion) -> Iterator[Effect]:
-    """For the undo of a first registration."""
+    """Yield an Effect that blocks undoing an activity's first registration while assessed works refer to
+    the activity.
+    """
     works = AssessedWork.objects.standing().filter(activity=version.activity_id)
     if version.replaces_id is None and (names := named(works)):
         yield Effect(f"評価の対象の事務{names}が、この業務を指定しています。先に事務から業務を外してください。")

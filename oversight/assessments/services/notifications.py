@@ -1,5 +1,6 @@
-"""The office is notified when a round's next step becomes its own; the departments by
-`permissions.notified_actions`.
+"""Notify the office when an assessment's next step becomes its responsibility.
+
+Departments are notified through `permissions.notified_actions`.
 """
 
 from collections.abc import Iterator
@@ -15,13 +16,13 @@ from nerima_core.organization.models import Role
 from oversight.assessments import procedure
 from oversight.assessments.models import Assessment, AssessmentPolicy
 
-# No task source has this code: a round's task goes on with the next step, so its notice is marked as read here.
+# No task source has this code. An assessment's task continues with the next step, so its notice is marked read here.
 _STEP = "assessment_step"
 
 
 @contextmanager
 def handing_on(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
-    """Around a write to the round or to its 評価書."""
+    """Wrap a write to an assessment or its report (評価書), and notify the office if it then has a new step to take."""
     before = _step_of_the_office(row.pk, on)
     yield
     if (step := _step_of_the_office(row.pk, on)) == before:
@@ -33,7 +34,9 @@ def handing_on(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
 
 
 def _step_of_the_office(pk: int, on: date) -> str:
-    """By the stored round."""
+    """Return the label of the office's next step for the saved assessment `pk`, or "" if it is not the
+    office's turn.
+    """
     if procedure.to_review(on).filter(pk=pk).exists():
         return procedure.REVIEW.label
     row = Assessment.objects.running().filter(pk=pk).first()

@@ -1,4 +1,4 @@
-"""A round goes onto the public pages: its 意見募集 while it runs, its 評価書 once it is published."""
+"""Post an assessment on the public pages: its call for comments (意見募集), and later its published report (評価書)."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -15,9 +15,10 @@ from oversight.assessments.services.rows import locked_assessment
 
 @transaction.atomic
 def show_assessment(row: Assessment, *, is_shown: bool, actor: Actor, opinions_to: str = "") -> Assessment:
-    """Keep what the public reads from now on, with the last 評価書 of each level; or take it down.
+    """Post the assessment on the public pages with its latest reports (評価書), or take it down if not `is_shown`.
 
-    Raises DomainError without a hearing or a 評価書, ValidationError for a hearing without `opinions_to`.
+    What the public sees is stored as a snapshot. Raises DomainError if there is no hearing or no report, and
+    ValidationError for a hearing without `opinions_to`.
     """
     row = locked_assessment(row, actor, "show_assessment", runs=False)
     if not is_shown:

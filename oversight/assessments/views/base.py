@@ -1,4 +1,4 @@
-"""What the forms about a 事務 and its assessments share."""
+"""Base views for forms about an assessed work (事務) and its assessments."""
 
 from typing import Any
 
@@ -18,22 +18,25 @@ _IN_A_ROW = ["count_assessed_work", "start_assessment", SHEET, "hear_assessment"
 
 
 class WorkFormView(ServiceFormView):
-    """A form about the 事務 of the URL, or about a row of it."""
+    """Base view for a form about the assessed work (事務) in the URL, or about one of its related rows."""
 
     list_page = ("特定個人情報保護評価", "assessed_work_list")
     goes_on = True
 
     @cached_property
     def subject(self) -> Any:
-        """The 事務, which the permission is asked about."""
+        """The assessed work in the URL, against which the permission is checked; None if the URL names none."""
         return self.find(AssessedWork.objects.standing()) if self.kwargs else None
 
     def get_object(self) -> Any:
-        """The 事務 itself unless told."""
+        """Return the assessed work. Subclasses override this to return one of its related rows."""
         return self.subject
 
     def get_next_url(self, result: Any) -> Any:
-        """A plan that cannot fit is warned of. With `GO_ON`, the user's next form follows at once."""
+        """Return the URL to go to after saving: with `GO_ON` in the query, the form of the user's next step.
+
+        Also flashes a warning if the assessment's schedule cannot be met.
+        """
         work = self.subject or result
         for standing in standings(AssessedWork.objects.standing().filter(pk=work.pk), self.today):
             if standing.step and standing.step.warning:
@@ -47,15 +50,15 @@ class WorkFormView(ServiceFormView):
         return super().get_next_url(result)
 
     def part_of_work(self, rows: Any) -> Any:
-        """The URL's `row` among `rows`, without those taken back."""
+        """Return the object among `rows` whose id is the URL's `row`. Raises Http404 if it is missing or removed."""
         return get_object_or_404(rows.standing(), pk=self.kwargs["row"])
 
 
 class AssessmentFormView(WorkFormView):
-    """A form about the assessment that the URL names, else about the one that runs."""
+    """Base view for a form about the assessment in the URL, or else about the work's running assessment."""
 
     def get_object(self) -> Any:
-        """Raises NotRunning."""
+        """Return the assessment in the URL, or else the running one. Raises NotRunning if there is none."""
         rounds = self.subject.assessments
         found = self.part_of_work(rounds) if "row" in self.kwargs else rounds.running().first()
         if found is None:

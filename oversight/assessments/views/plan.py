@@ -1,4 +1,4 @@
-"""評価計画管理書: a line for each 事務, from what is stored. What is not stored stays empty."""
+"""The assessment plan table (評価計画管理書), with one row per assessed work. Cells without stored data stay empty."""
 
 from collections.abc import Callable
 from datetime import date
@@ -19,7 +19,10 @@ def _name(row: Standing, day: date) -> str:
 
 
 def _day_columns(label: str, lowest: AssessmentLevel) -> list[Column]:
-    """Every round includes the 基礎項目評価, so a round counts for its own level and those below."""
+    """Return the columns for the last and next assessment dates at the level `lowest` or above.
+
+    An assessment counts for its own level and the lower ones, because each includes the basic one (基礎項目評価).
+    """
 
     def last(row: Standing) -> date | None:
         return next((one.published_on for one in row.done if one.level >= lowest), None)
@@ -39,7 +42,10 @@ def _remarks(row: Standing) -> str:
 
 
 class AssessmentPlanView(ListView):
-    """In the order of the numbers. Each 実施機関 submits its own, so that is a column to filter by."""
+    """The assessment plan (評価計画管理書): all assessed works in order of their report number.
+
+    Each organ (実施機関) submits its own plan, so the organ is a filterable column.
+    """
 
     template_name = "assessments/plan.html"
     title = "評価計画管理書"

@@ -1,1 +1,1 @@
-"""The page 変更履歴: what each person did, found in the index of the trail."""
+"""The change history page (変更履歴), which searches the audit trail's index for what each person did."""

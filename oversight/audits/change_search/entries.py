@@ -1,4 +1,4 @@
-"""The entries of the registers whose name has the keyword. Each leads to its history on its sheet."""
+"""Find the register entries whose name contains a keyword, each with a link to its change history."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ from registry.file_register.models import PersonalFile, PersonalFileVersion
 from registry.records.sheets.kinds import KINDS
 
 _MOST = 6
-_IN_NAME = 1  # the lowest rank of a hit that counts
+_IN_NAME = 1  # worst search rank that counts: a match in the name
 
 
 class _Register(NamedTuple):
@@ -50,7 +50,8 @@ class MatchingEntries:
 def matching_entries(keyword: str, user: User) -> MatchingEntries:
     found = queries.find(keyword, actor=user, kinds=_REGISTERS, size=_MOST + 1)
     named = [hit for hit in found.hits if hit.rank <= _IN_NAME]
-    hits = list({(hit.kind, hit.identity): hit for hit in named[:_MOST]}.values())  # a draft is found beside its entry
+    # a draft and its entry are separate hits
+    hits = list({(hit.kind, hit.identity): hit for hit in named[:_MOST]}.values())
     changed = _last_changes(hits)
     shown = []
     for hit in hits:

@@ -19,7 +19,7 @@ from registry.records.interview.stored_answers import AnswersField
 
 STATE = "状態"
 _CODE = re.compile(r"[a-z][a-z0-9_.:,-]*|[0-9a-f]{32,}|[{\[].*", re.DOTALL)  # also digests and JSON
-_LEFT_UNTICKED = ("", "いいえ")  # without its value, a label such as 流会 would read as a fact
+_LEFT_UNTICKED = ("", "いいえ")  # hidden, since a bare label such as 流会 would read as a fact
 _LONGEST_PIECE = 50  # characters
 _MOST_PIECES = 13
 _WHOLE_VALUES = (models.BooleanField, models.DateField, models.IntegerField, PartialDateField)
@@ -30,8 +30,8 @@ class FieldChange:
     label: str
     before: str
     after: str
-    is_whole: bool  # a choice, a day or a number has no words to compare
-    owner: str = ""  # where it is not the record that names the operation
+    is_whole: bool  # a choice, date or number is not diffed word by word
+    owner: str = ""  # the changed record's name, if it is not the operation's main record
 
     @property
     def heading(self) -> str:
@@ -40,12 +40,14 @@ class FieldChange:
 
     @property
     def is_code(self) -> bool:
-        """Only the record's own page can name it."""
+        """Whether the old or new value is an internal code, digest or JSON, which only the record's own page can
+        explain.
+        """
         return any(_CODE.fullmatch(text) for text in (self.before, self.after))
 
     @property
     def pieces(self) -> list[DiffSegment]:
-        """A text that was rewritten as a whole would fill the page."""
+        """The word-level diff of the old and new text, truncated so that a complete rewrite does not fill the page."""
         pieces = changed_words(self.before, self.after)
         shown = [replace(piece, text=Truncator(piece.text).chars(_LONGEST_PIECE)) for piece in pieces[:_MOST_PIECES]]
         return [*shown, DiffSegment("span", "…ほかにも変更あり")] if len(pieces) > _MOST_PIECES else shown
@@ -56,7 +58,11 @@ class FieldChange:
 
 
 def net_changes(rows: Sequence[IndexedChange], former: Mapping[str, str] | None = None) -> list[FieldChange]:
-    """`rows` are of one record, oldest first. A copy counts from `former`, and else from the values that it copied."""
+    """Return the net change of each field over `rows`, which are one record's history rows, oldest first.
+
+    A version that began as a copy is compared with `former`, the previous version's values, or else with the values
+    that it was created with.
+    """
     fields = indexed_fields(rows[0].register)
     is_edited_copy = rows[0].is_creation and (bool(former) or any(row.changes for row in rows[1:]))
     values = {label: (former[label], after) for label, _, after in rows[0].changes if former and label in former}
@@ -69,14 +75,17 @@ def net_changes(rows: Sequence[IndexedChange], former: Mapping[str, str] | None 
         for label, (before, after) in values.items()
         if before != after and (before, after) != _LEFT_UNTICKED and not _is_bookkeeping(fields.get(label))
     ]
-    # The sentence that is printed from a choice says the same.
+    # Omit an AnswersField if anything else changed, because the sentence printed from it says the same.
     printed = [change for change in changes if not isinstance(fields.get(change.label), AnswersField)]
     is_new = bool(rows[0].is_creation) and not is_edited_copy
     return sorted(printed or changes, key=lambda change: _rank(change, fields.get(change.label), is_new=is_new))
 
 
 def _rank(change: FieldChange, field: models.Field | None, *, is_new: bool) -> int:
-    """A state comes first, and what was typed before what was chosen."""
+    """Return a change's sort rank: the state first, then free text, then choices, dates, numbers and relations.
+
+    For a new record, the fields in `SHOWN_AT_CREATION` come first instead of the state.
+    """
     is_plain = change.is_whole or (field is not None and field.is_relation)
     if not is_new:
         return 0 if change.label == STATE else 1 + is_plain
@@ -95,7 +104,7 @@ def _is_bookkeeping(field: models.Field | None) -> bool:
 
 @cache
 def indexed_fields(register: str) -> dict[str, models.Field]:
-    """Return them by the label that the index has; none for a retired model."""
+    """Return a tracked model's fields as a dict by the label that the change index uses; {} for a retired model."""
     if register not in registers.tracked_models():
         return {}
     model = apps.get_model(register)

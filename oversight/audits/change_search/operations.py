@@ -1,4 +1,4 @@
-"""One action of one person: the record that it was about, and what it changed."""
+"""Summarizes the audit trail rows of one user action (an operation): its main record and what it changed."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -24,17 +24,17 @@ _PROPOSAL = Proposal._meta.label_lower
 _CONTRACT = OutsourcingVersion._meta.label_lower
 _SHEETS = {kind.model._meta.label_lower: kind.label for kind in KINDS.values()}
 _VERSIONS = {*_SHEETS, ActivityVersion._meta.label_lower, PersonalFileVersion._meta.label_lower}
-# One such row says what a step did that writes many others. It is often written last.
+# A row of one of these models summarizes a step that writes many other rows. It is often written last.
 SUMMARIES = [model._meta.label_lower for model in (OrganizationChange, ImportRun, ActivityTransfer)]
 _LEADING_STEPS = ("submit_dispatch", "approve_dispatch", "execute_disclosure", "settle_minutes")
 _SHOWN = 2
 _RETURN_REASON = "差戻しの理由"
 _STRUCK_OUT = ("取消し", "はい")
-Formers = Mapping[int, Mapping[str, str]]  # by the sequence of a version's first row
+Formers = Mapping[int, Mapping[str, str]]  # former texts by label, keyed by the sequence of a version's first row
 
 
 def _only_shifts(row: IndexedChange) -> bool:
-    """Return whether it only made room in a list for another line."""
+    """Return whether the row changed only a line's position, which happens when another line is inserted."""
     fields = indexed_fields(row.register)
     names = {fields[label].name if label in fields else "" for label, _, _ in row.changes}
     return names == {"position"} and not row.is_creation
@@ -42,11 +42,11 @@ def _only_shifts(row: IndexedChange) -> bool:
 
 @dataclass
 class _Record:
-    """The rows that an operation wrote about one record."""
+    """The audit trail rows that one operation wrote about one record."""
 
     rows: list[IndexedChange]
     is_found: bool
-    former: Mapping[str, str] | None  # of the version that it began as a copy of
+    former: Mapping[str, str] | None  # by label, the texts of the version that this record was copied from
 
     @property
     def first(self) -> IndexedChange:
@@ -54,7 +54,10 @@ class _Record:
 
     @property
     def main(self) -> IndexedChange:
-        """A step often saves its form first."""
+        """The row that best represents what the operation did to this record.
+
+        A plain save is used only if there is no other step, because a step often saves its form first.
+        """
         own = [row for row in self.rows if not (actions.is_accessory(row.action) or _only_shifts(row))] or self.rows
         return next((row for row in own if not actions.only_saves(row.action)), own[0])
 
@@ -75,7 +78,7 @@ class _Record:
         return [(change.label, change.after) for change in self.changes] == [_STRUCK_OUT]
 
     def weight(self) -> tuple[bool, ...]:
-        """The heaviest record names the operation."""
+        """Return the record's sort key. The record with the greatest key is the operation's main record."""
         return (
             not actions.is_accessory(self.main.action),
             *(self.first.register == register for register in SUMMARIES),
@@ -90,9 +93,10 @@ class _Record:
 
 
 class Operation:
-    """`rows` are those that the search found, oldest first; of a very large operation only the first of `size`.
+    """One user action in the audit trail search, with its title, link and changed fields.
 
-    `rest` are its other rows, without which a small operation would be told in part.
+    `rows` are the rows that the search found, oldest first. For a very large operation they are only the first few of
+    `size` rows. `rest` are rows that the search did not find, which complete the description of a small operation.
     """
 
     def __init__(
@@ -117,7 +121,10 @@ class Operation:
         self._sought: Sequence[str] = ()
 
     def _whole_of(self, part: _Record) -> _Record:
-        """A line such as 「2名分」 is named by the record that it is a line of."""
+        """Return the record that owns `part`, or `part` itself if the operation has no single owner for it.
+
+        A list line such as 「2名分」 means little alone, so the owner gives the operation its title.
+        """
         if part.first.register in _VERSIONS:
             return part
         owners = registers.owners_of(part.first.register)
@@ -126,18 +133,27 @@ class Operation:
 
     @property
     def act(self) -> IndexedChange:
-        """The row whose action names it. A 決裁 also writes what it is about, and an 実施 may close its request."""
+        """The row whose action gives the operation its name.
+
+        Some steps take precedence over the main record's row: an approval (決裁) also writes the record being approved,
+        and carrying out a disclosure (実施) may also close its request.
+        """
         rows = (row for record in self._records for row in record.rows)
         return next((row for row in rows if row.action in _LEADING_STEPS), self.lead)
 
     def prefer(self, words: Sequence[str]) -> None:
-        """Show first the changes with one of the words, unless it is by its title that the word found it."""
+        """List first the changes that mention one of the search words, ignoring words that occur in the title or
+        subject.
+        """
         titles = name_key(self.title + self.lead.subject)
         self._sought = [word for word in words if name_key(word) not in titles]
 
     @property
     def url(self) -> str:
-        """A proposal's step is shown in the history of its sheet."""
+        """The URL of this operation on its record's history page.
+
+        A proposal's step links to one of its record sheets.
+        """
         row = self._whole.main
         if row.register == _PROPOSAL and self._sheets:
             row = self._sheets[0].main
@@ -145,7 +161,7 @@ class Operation:
 
     @property
     def section(self) -> str:
-        """Return the actor's 課, without its 部."""
+        """The name of the actor's section (課), without the division (部)."""
         return self.lead.actor_department.rpartition(" ")[2]
 
     @property
@@ -156,7 +172,7 @@ class Operation:
 
     @property
     def has_other_subjects(self) -> bool:
-        """Whether it wrote more than its title and `about` say."""
+        """Whether the operation also changed records that its title and `about` do not cover."""
         others = [record for record in self._records[1:] if record.changes]
         if self.lead.register == _PROPOSAL:
             others = [record for record in others if record.first.register not in _SHEETS]
@@ -164,7 +180,10 @@ class Operation:
 
     @property
     def _sheets(self) -> list[_Record]:
-        """Without the version that an acceptance only cuts off."""
+        """The record sheets (記録票) that the operation wrote, or only those whose status changed if there are any.
+
+        This omits the previous version, which an acceptance merely ends.
+        """
         sheets = [record for record in self._records if record.first.register in _SHEETS]
         return [record for record in sheets if record.has_moved] or sheets
 
@@ -188,18 +207,27 @@ class Operation:
         return sorted(kept, key=lambda change: (not change.mentions(self._sought), change.is_code))
 
     def _repeats_reason(self, change: FieldChange) -> bool:
-        """A return also stores its reason in the filing, and the next submission clears it there."""
+        """Return whether the change only repeats or clears the reason for a return (差戻し).
+
+        A return also stores its reason in the filing, and the next submission clears it there.
+        """
         return change.label == _RETURN_REASON and change.after in ("", self.reason)
 
     def _replaced_lines(self, struck: _Record) -> FieldChange:
-        """A line of a list is changed by striking it out and adding another."""
+        """Return one change that lists the struck-out and the added lines of the same model as `struck`.
+
+        A line of a list is edited by striking it out and adding another.
+        """
         lines = [record for record in self._records if record.first.register == struck.first.register]
         before = "、".join(line.name for line in lines if line.is_struck_out)
         after = "、".join(line.name for line in lines if line.first.is_creation)
         return FieldChange(struck.first.register_name, before, after or "取消し", is_whole=True)
 
     def _owner(self, record: _Record) -> str:
-        """An acceptance also cuts off the version before."""
+        """Return the name shown with the record's changes, or "" if the record's status changed.
+
+        The name is "another version" (別の版) for the previous version, which an acceptance also ends.
+        """
         if record.has_moved:
             return ""
         taken = [(other.first.register, other.first.subject) for other in self._records if other.has_moved]
@@ -222,7 +250,10 @@ class Operation:
 
 
 def with_titles(operations: list[Operation]) -> list[Operation]:
-    """The index names a contract by its activity, which may have several."""
+    """Replace the title of each operation on an outsourcing contract with the contract's subject, and return the list.
+
+    The index names a contract after its activity, which may have several contracts.
+    """
     contracts = [operation for operation in operations if operation.lead.register == _CONTRACT]
     versions = OutsourcingVersion._base_manager.filter(pk__in={operation.lead.record for operation in contracts})
     titles = dict(versions.values_list("pk", "subject"))
@@ -232,7 +263,11 @@ def with_titles(operations: list[Operation]) -> list[Operation]:
 
 
 def formers_of(rows: Iterable[IndexedChange]) -> Formers:
-    """Two queries for each register in which one of the rows begins a version."""
+    """Return the replaced version's texts for each row that creates a version from another, keyed by the row's
+    sequence.
+
+    Runs two queries for each register in which a row creates a version.
+    """
     firsts: dict[str, dict[int, int]] = defaultdict(dict)
     for row in rows:
         if row.is_creation and row.register in _VERSIONS:

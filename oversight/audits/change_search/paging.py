@@ -1,4 +1,4 @@
-"""One page of operations. A page ends between two operations, however many rows each has."""
+"""Paginates the audit trail search by operation, so that an operation's rows are never split across pages."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -21,7 +21,7 @@ from oversight.audits.trail import grouping
 from oversight.audits.trail.searching import COUNTED
 
 PER_PAGE = 20  # an operation takes up to five lines
-_MOST_ROWS = 40  # of one operation; an import has thousands, which its link lists
+_MOST_ROWS = 40  # rows loaded per operation; an import has thousands, which its link lists
 _UNSHOWN = ("key", "fields")
 
 
@@ -32,13 +32,17 @@ class _Group(NamedTuple):
 
 
 def _by_operation(rows: QuerySet[IndexedChange]) -> QuerySet[IndexedChange]:
-    """Return the rows of persons, each with the `group` that it belongs to."""
+    """Exclude the system's rows, and annotate each remaining row with its operation's key as `group`."""
     key = Coalesce("operation", "sequence") if grouping.ungrouped().exists() else F("operation")
     return rows.filter(BY_PERSON).annotate(group=key)
 
 
 def page_of(query: QueryDict, rows: QuerySet[IndexedChange], *, are_operations: bool, is_search: bool) -> ListPage:
-    """The counted pages have numbers. Any page is found by its key (`?older=`, `?newer=`), however far back."""
+    """Return the page of search results that `query` selects.
+
+    Only the newest `COUNTED` results have page numbers. The cursors `?older=` and `?newer=` reach any page, however
+    old.
+    """
     rows = _by_operation(rows) if are_operations else rows.annotate(group=F("sequence"))
     older, newer = (parse_pk(query.get(name, "")) for name in ("older", "newer"))
     counted = _groups(rows, "-group", COUNTED + 1)
@@ -98,7 +102,10 @@ def _operations(
 
 
 def _other_rows(groups: Sequence[_Group], *, may_be_parts: bool) -> QuerySet[IndexedChange]:
-    """Return the summaries of these operations, and for a search their first rows, whether it found them or not."""
+    """Return the summary rows of these operations, and their first rows too if `may_be_parts` is true.
+
+    The search's filters are not applied.
+    """
     wanted = Q(register__in=SUMMARIES)
     if may_be_parts:
         wanted |= Q(sequence__lte=F("operation") + _MOST_ROWS)
@@ -107,6 +114,9 @@ def _other_rows(groups: Sequence[_Group], *, may_be_parts: bool) -> QuerySet[Ind
 
 
 def _rest(first_rows: Sequence[IndexedChange], found: Sequence[IndexedChange]) -> list[IndexedChange]:
-    """Return only the summary of a large operation, such as an import: its other rows are about other things."""
+    """Return the rows of `first_rows` that the search did not find.
+
+    For a large operation, such as an import, return only its summary rows, because the others concern other records.
+    """
     is_small = len(first_rows) < _MOST_ROWS // 2 and set(found) <= set(first_rows)
     return [row for row in first_rows if row not in found and (is_small or row.register in SUMMARIES)]

@@ -1,4 +1,7 @@
-"""A change begins as a copy of the version that it replaces, so its first row has every value, changed or not."""
+"""Looks up the texts that a new version was copied from.
+
+A new version begins as a copy of the one that it replaces, so its first history row has every value, changed or not.
+"""
 
 from collections.abc import Collection
 
@@ -9,7 +12,7 @@ from oversight.audits.change_search.field_changes import indexed_fields
 
 
 def former_texts(register: str, keys: Collection[int]) -> dict[int, dict[str, str]]:
-    """By version and label, the texts that the replaced version had when it was copied."""
+    """Return a dict from version id to the texts, by field label, that the replaced version had when it was copied."""
     history = apps.get_model(register).history
     replaced = history.filter(id=OuterRef("replaces_id"), history_date__lte=OuterRef("history_date"))
     copies = history.filter(id__in=keys, history_type="+", replaces__isnull=False).order_by()

@@ -1,4 +1,7 @@
-"""The keyword is sought in subjects and values. Where it names a person, an action or a field, the page offers that."""
+"""Suggests searching by user, action or field when the keyword matches one of them.
+
+The keyword search itself looks only in subjects and values.
+"""
 
 from collections.abc import Iterable
 from functools import partial
@@ -18,7 +21,10 @@ class OtherSearch(NamedTuple):
 
 
 def other_searches(query: QueryDict, keyword: str, accounts: Iterable[tuple[str, str]]) -> list[OtherSearch]:
-    """`accounts` are user names and names. The other conditions of `query` stay."""
+    """Return links that search for `keyword` as a user, an action or a field, for each of these that it matches.
+
+    `accounts` are (username, name) pairs. The links keep the other filters in `query`.
+    """
     key = name_key(keyword)
     url = partial(query_string_with, query, q="", older="", newer="", page="")
     offers = {

@@ -1,4 +1,4 @@
-"""What no person did, folded into one line for each day."""
+"""Summarizes the audit trail rows that the system wrote, in one line per day."""
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass
@@ -28,11 +28,14 @@ class SystemRows:
     count: str
     usual: str
     days: list[SystemDay]
-    url: str  # of them all
+    url: str  # lists the system's rows of all days
 
 
 def system_rows(query: QueryDict, rows: QuerySet[IndexedChange]) -> SystemRows | None:
-    """Only the newest are counted, as in the list itself."""
+    """Summarize by day the rows that have no actor, or return None if there are none.
+
+    As in the result list, only the newest `COUNTED` rows are counted.
+    """
     newest = rows.filter(actor=None).order_by("-sequence").values_list("written_at", "action_label")[: COUNTED + 1]
     zone = timezone.get_current_timezone()
     by_day: dict[date, Counter[str]] = defaultdict(Counter)

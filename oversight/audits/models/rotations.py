@@ -1,4 +1,4 @@
-"""中期監査計画: a cycle of some fiscal years in which every 課 is audited once."""
+"""Models for the audit rotation (中期監査計画): a multi-year plan in which every section (課) is audited once."""
 
 from typing import Self
 
@@ -16,16 +16,17 @@ MOST_YEARS = 10
 
 
 class RotationQuerySet(TrackedQuerySet):
-    """Reads of the plans."""
-
     def overlapping(self, first_year: int, last_year: int) -> Self:
-        """Those in use that have one of these years."""
+        """Filter to the uncancelled plans that cover any fiscal year from `first_year` to `last_year`, inclusive."""
         ends = models.F("first_year") + models.F("years")
         return self.alias(ends=ends).filter(is_cancelled=False, first_year__lte=last_year, ends__gt=first_year)
 
 
 class AuditRotation(TrackedModel):
-    """中期監査計画. No two that are in use share a year."""
+    """A multi-year plan for auditing the sections in turn (中期監査計画).
+
+    Uncancelled plans never share a fiscal year.
+    """
 
     first_year = models.PositiveSmallIntegerField("開始年度")
     years = models.PositiveSmallIntegerField(
@@ -51,21 +52,24 @@ class AuditRotation(TrackedModel):
         return f"中期監査計画（{fiscal_year.label(self.first_year)}〜{fiscal_year.label(self.span[-1])}）"
 
     def get_absolute_url(self) -> str:
-        """The list of the 課 in one of its years."""
+        """Return the URL of the list of sections under this plan."""
         return f"{reverse('rotation_list')}?plan={self.pk}"
 
     @property
     def span(self) -> range:
-        """Its fiscal years."""
+        """The fiscal years that the plan covers."""
         return range(self.first_year, self.first_year + self.years)
 
 
 class AuditTurn(CountedSaves, TrackedModel):
-    """監査の割当て: the year of a plan in which one 課 is due. Its successors inherit it until they have their own."""
+    """The fiscal year in which a rotation plan has one section audited (監査の割当て).
+
+    The section's successors inherit the turn until they are given their own.
+    """
 
     rotation = models.ForeignKey(AuditRotation, models.PROTECT, related_name="turns", verbose_name="中期監査計画")
     department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="監査対象")
-    # Null: the office has left the 課 out of this plan.
+    # Null means that the office has excluded the section from this plan.
     fiscal_year = models.PositiveSmallIntegerField("割当年度", null=True, blank=True)
     lock = models.PositiveIntegerField("保存回数", default=0)
 

@@ -1,4 +1,4 @@
-"""The forms of a rotation."""
+"""Forms for creating an audit rotation plan and changing a section's year in it."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ from oversight.audits.models.rotations import MOST_YEARS
 
 
 class RotationForm(StepForm):
-    """中期監査計画の作成."""
+    """The form for creating an audit rotation plan (中期監査計画)."""
 
     first_year = forms.TypedChoiceField(label="開始年度", coerce=int)
     years = forms.IntegerField(
@@ -31,7 +31,7 @@ class RotationForm(StepForm):
 
 
 class TurnForm(ReasonForm):
-    """割当年度の変更."""
+    """The form for changing the fiscal year in which a section is to be audited (割当年度)."""
 
     year = forms.TypedChoiceField(label="割当年度", coerce=int, empty_value=None, required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)

@@ -1,4 +1,4 @@
-"""Why a 課 is audited before the others: its incidents, and what higher apps register."""
+"""Counts the risk factors that give a section priority for audit: incidents, and sources that other apps register."""
 
 from collections import defaultdict
 from collections.abc import Callable, Mapping
@@ -23,15 +23,19 @@ _SOURCES: dict[str, Source] = {"事故": _incidents}
 
 
 def register(label: str, source: Source) -> None:
-    """`source(year, day)` gives counts by department id, in a fixed number of queries; shown as 「{label} 2件」.
+    """Register a source of risk factors, whose counts are shown as 「{label} 2件」.
 
-    It looks at that fiscal year and the one before. A department that has ended is counted under its successors.
+    `source(year, day)` must return counts by department id for that fiscal year and the one before, in a fixed number
+    of queries. A department that has ended is counted under its successors.
     """
     _SOURCES[label] = source
 
 
 def concerns(day: date, lineage: Lineage) -> dict[int, dict[str, int]]:
-    """By the departments of `day` that have any: the counts by label."""
+    """Return a dict from department id to its risk factor counts by label, as of `day`.
+
+    Departments without any are omitted, and one that has ended is counted under its successors.
+    """
     found: dict[int, dict[str, int]] = defaultdict(dict)
     for label, source in _SOURCES.items():
         for department, count in source(fiscal_year.of(day), day).items():

@@ -1,4 +1,4 @@
-"""Where each 課 stands in the rotation on a day. The list and the figures both read these lines."""
+"""Computes each section's status in the audit rotation on a given day, for both the list and the summary figures."""
 
 from collections import defaultdict
 from dataclasses import dataclass, field
@@ -14,11 +14,11 @@ from oversight.audits.rotation.risk_factors import concerns
 
 @dataclass(frozen=True)
 class RotationLine:
-    """One 課.
+    """One section's status in the audit rotation.
 
-    turn     the year that the plan gives it; None without one
-    last     its latest settled audit
-    planned  an audit of the year that is not settled
+    turn     the fiscal year that the plan assigns to the section; None if it has none
+    last     its latest finalized audit
+    planned  an audit of this fiscal year that is not finalized yet
     """
 
     department: Department
@@ -30,17 +30,20 @@ class RotationLine:
 
     @property
     def last_on(self) -> date | None:
-        """The day of the last audit."""
+        """The date of the section's last finalized audit, or None if it has had none."""
         return self.last.held_on if self.last else None
 
     @property
     def urgency(self) -> tuple[int, date]:
-        """Sorts those with most concerns first, then those that have waited longest."""
+        """A sort key that puts the sections with the most risk factors first, then those longest without an audit."""
         return -sum(self.concerns.values()), self.last_on or date.min
 
 
 class Schedule:
-    """The fiscal year of `day`, as of that day; five queries, and those of the concerns if they are asked for."""
+    """The status of the audit rotation in the fiscal year of `day`, as of that day.
+
+    Runs five queries, plus those for the risk factors if they are requested.
+    """
 
     def __init__(self, day: date) -> None:
         self.day, self.year, self.lineage = day, fiscal_year.of(day), Lineage(day)
@@ -53,7 +56,7 @@ class Schedule:
             self._audits[audit.department_id].append(audit)
 
     def lines(self, *, with_concerns: bool = False) -> list[RotationLine]:
-        """Of every 課, in the order of the organisation."""
+        """Return a status line for every section (課), in organizational order."""
         found = concerns(self.day, self.lineage) if with_concerns else {}
         sections = (one for one in self.lineage.departments.values() if one.kind == DepartmentKind.SECTION)
         return [self._line(one, found.get(one.pk, {})) for one in sections]
@@ -68,7 +71,7 @@ class Schedule:
         planned = next((one for one in audits if one.fiscal_year == self.year and one not in settled), None)
         turns = self._turns_of(line)
         waiting = min((year for pk, year in turns.items() if not self._is_served(pk, settled)), default=None)
-        # An audit that was planned outside the rotation is owed in its year too.
+        # An audit that was planned outside the rotation is also due in its year.
         owed = min(filter(None, (waiting, self.year if planned else None)), default=None)
         if owed is not None and owed <= self.year:
             state = OVERDUE if owed <= self._closed_year else OPEN
@@ -77,13 +80,18 @@ class Schedule:
         return RotationLine(department, waiting or min(turns.values(), default=None), state, last, planned, found)
 
     def _turns_of(self, line: set[int]) -> dict[int, int]:
-        """A turn that was given to a successor replaces those of the departments that ended in it."""
+        """Return the assigned fiscal year by department id, for a section and its predecessors (`line`).
+
+        A turn given to a successor replaces the turns of its predecessors.
+        """
         given = [pk for pk in line if pk in self._turns]
         replaced = {earlier for pk in given for earlier in self.lineage.with_predecessors(pk) - {pk}}
         return {pk: year for pk in given if pk not in replaced and (year := self._turns[pk])}
 
     def _is_served(self, department: int, settled: list[Audit]) -> bool:
-        """By an audit within the plan of that department, or of one that had taken its work over."""
+        """Return whether the department or a successor has had one of the `settled` audits since the
+        plan's first year.
+        """
         first = self.rotation.first_year if self.rotation else self.year
         within = (one for one in settled if one.fiscal_year >= first)
         return any(department in self.lineage.with_predecessors(one.department_id) for one in within)

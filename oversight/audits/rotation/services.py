@@ -1,4 +1,4 @@
-"""The writes of a rotation."""
+"""Services that create, change, cancel and restore an audit rotation plan."""
 
 from datetime import date
 
@@ -16,9 +16,10 @@ from oversight.audits.rotation.schedule import Schedule
 
 @transaction.atomic
 def plan_rotation(*, first_year: int, years: int, actor: Actor, on: date) -> AuditRotation:
-    """中期監査計画の作成: the 課 are spread evenly over the years that are not over, the most urgent first.
+    """Create a rotation plan (中期監査計画) and spread the sections evenly over its remaining years, most urgent first.
 
-    One that was audited since `first_year`, or has an audit planned, gets that year. Raises ValidationError.
+    A section that was audited since `first_year`, or has an audit planned, gets that audit's year. Raises
+    ValidationError, or DomainError if the years overlap another plan.
     """
     rules.require_action(actor, "plan_rotation")
     rotation = AuditRotation(first_year=first_year, years=years)
@@ -49,7 +50,10 @@ def plan_rotation(*, first_year: int, years: int, actor: Actor, on: date) -> Aud
 def assign_turn(
     rotation: AuditRotation, *, department: Department, year: int | None, lock: int, reason: str, actor: Actor
 ) -> AuditTurn:
-    """割当年度の変更; None leaves the 課 out. Raises DomainError, StaleEdit, ReasonRequired, ValidationError."""
+    """Set the fiscal year in which the department is to be audited (割当年度). None excludes it from the plan.
+
+    Raises DomainError, StaleEdit, ReasonRequired, ValidationError.
+    """
     rotation = locks.lock_and_authorize(rotation, actor, "assign_turn")
     if rotation.is_cancelled:
         raise DomainError("この中期監査計画は取り消されています。取消しを戻してから変更してください。")
@@ -62,7 +66,10 @@ def assign_turn(
 
 @transaction.atomic
 def cancel_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> AuditRotation:
-    """中期監査計画の取消し: no 課 is due by it any more; audits stay. Raises DomainError, ReasonRequired."""
+    """Cancel the rotation plan, so that no section is due under it. Existing audits are kept.
+
+    Raises DomainError, ReasonRequired.
+    """
     rotation = locks.lock_and_authorize(rotation, actor, "cancel_rotation")
     if rotation.is_cancelled:
         raise DomainError("この中期監査計画は、取消し済みです。")
@@ -72,7 +79,7 @@ def cancel_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> Au
 
 @transaction.atomic
 def restore_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> AuditRotation:
-    """The undo of `cancel_rotation`. Raises DomainError, ReasonRequired."""
+    """Restore a cancelled rotation plan. Raises DomainError, ReasonRequired."""
     rotation = locks.lock_and_authorize(rotation, actor, "restore_rotation")
     if not rotation.is_cancelled:
         raise DomainError("この中期監査計画は、取り消されていません。")
@@ -82,6 +89,6 @@ def restore_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> A
 
 
 def _require_free_years(rotation: AuditRotation) -> None:
-    Ward.objects.select_for_update().first()  # two plans made at once have no row of their own to lock
+    Ward.objects.select_for_update().first()  # serializes the creation of plans, which have no row to lock yet
     if other := AuditRotation.objects.overlapping(rotation.first_year, rotation.span[-1]).first():
         raise DomainError(f"{other}と期間が重なります。期間を変更するか、先にその計画を取り消してください。")

@@ -1,4 +1,4 @@
-"""The audits of a fiscal year by department, as the lists of the rotation and of the findings show them."""
+"""Counts a fiscal year's audits and open findings by department, matching the rotation list and the findings list."""
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass
@@ -24,13 +24,15 @@ from oversight.audits.rotation.schedule import Schedule
 
 @dataclass(frozen=True)
 class AuditFigures:
-    """The first four count 課, so they are 0 or 1 but for `WARD`.
+    """The audit counts for one department, or for the whole municipality (`WARD`).
+
+    The first four count sections, so they are 0 or 1 except for `WARD`.
 
     due       its turn has come, or it has an audit in the year
-    audited   nothing more is owed, and an audit of the year is settled
-    waiting   an audit is owed, and the year is not over
-    missed    the year of its turn is over without an audit
-    findings  of audits held by the day, and still not confirmed as corrected; `overdue_findings` are among them
+    audited   no audit is outstanding, and an audit of the year is finalized
+    waiting   an audit is outstanding, and the year is not over
+    missed    the year of its turn ended without an audit
+    findings  findings of audits held by the day that are not confirmed as corrected; includes `overdue_findings`
     """
 
     due: Figure
@@ -42,7 +44,10 @@ class AuditFigures:
 
     @property
     def state(self) -> str:
-        """Done once the audit is settled and its findings are corrected."""
+        """The overall audit status: overdue, open, done or not applicable.
+
+        It is done once the audit is finalized and its findings are corrected.
+        """
         if self.missed.count or self.overdue_findings.count:
             return OVERDUE
         if self.findings.count or self.audited.count < self.due.count:
@@ -51,7 +56,10 @@ class AuditFigures:
 
 
 def audit_status(year: int, day: date) -> dict[int | None, AuditFigures]:
-    """For each department that exists on `day_within(year, day)`, and for `WARD`; six queries."""
+    """Return the fiscal year's audit counts by department id, with the totals under the key `WARD`.
+
+    Covers the departments that exist on the day of that year nearest to `day`. Runs six queries.
+    """
     day = day_within(year, day)
     schedule, limit = Schedule(day), overdue_before(day)
     counts: dict[int | None, Counter[str]] = defaultdict(Counter)

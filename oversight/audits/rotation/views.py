@@ -1,4 +1,4 @@
-"""The pages of the rotation."""
+"""Views for listing and editing audit rotation plans."""
 
 from dataclasses import replace
 from datetime import date
@@ -41,7 +41,7 @@ def _concerns(line: RotationLine) -> str:
 
 
 class RotationListView(ListView):
-    """Every 課 with its turn. A department sees its own line."""
+    """The list of all sections with their audit year and status. A department's staff see only their own section."""
 
     template_name = "audits/rotation_list.html"
     title = "中期監査計画"
@@ -67,7 +67,10 @@ class RotationListView(ListView):
 
     @cached_property
     def as_of(self) -> AsOf:
-        """`?plan=` opens a plan on its day nearest to today."""
+        """The as-of date of the list.
+
+        With `?plan=` and no `?as_of=`, it is the day within that plan nearest to today.
+        """
         asked = super().as_of
         plan = AuditRotation.objects.filter(pk=key).first() if (key := self._plan_key()) else None
         if plan is None or self.request.GET.get("as_of"):

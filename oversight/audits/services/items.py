@@ -1,4 +1,4 @@
-"""Replaces the sample audit items of earlier releases by those that follow from the Act."""
+"""Upgrades the audit items of earlier releases to the standard items, which are based on the Act."""
 
 from datetime import date, timedelta
 
@@ -15,7 +15,11 @@ _ACTION, _REASON = "edit_reference", "見本の監査項目を、法に基づく
 
 @transaction.atomic
 def replace_sample_items(*, actor: Actor, on: date) -> list[AuditItem]:
-    """From `on`, or the day after the last audit held. Nothing once the office has edited or added an item."""
+    """Replace the sample audit items with the standard ones, and return the new items.
+
+    They apply from `on`, or from the day after the last audit held if that is later. Does nothing if the office has
+    edited or added an item.
+    """
     current = list(AuditItem.objects.exclude(valid_to__lte=on).select_for_update())
     if not current or any(item.source_note != SAMPLE_NOTE or item.history.count() > 1 for item in current):
         return []
@@ -31,7 +35,7 @@ def replace_sample_items(*, actor: Actor, on: date) -> list[AuditItem]:
 
 @transaction.atomic
 def name_registers(*, actor: Actor) -> None:
-    """A standard item that nobody has edited gets the register that a later release reads for it."""
+    """Fill in the blank `register` of each standard audit item that nobody has edited, from this release's defaults."""
     registers = {item["text"]: item["register"] for item in standard_items() if item["register"]}
     for item in AuditItem.objects.filter(register="", text__in=registers).select_for_update():
         if item.history.count() == 1:

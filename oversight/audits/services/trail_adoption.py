@@ -1,4 +1,4 @@
-"""履歴の追認: the recovery of a trail in which a wrong key has signed links."""
+"""Recovers an audit trail in which links were signed with a wrong key, by adopting them as valid (履歴の追認)."""
 
 from datetime import datetime
 
@@ -22,9 +22,9 @@ LABEL = "履歴の追認"
 
 @transaction.atomic
 def adopt_links(key: str, *, reason: str, at: datetime) -> int:
-    """Append a link that vouches for those that `key` signed, and notify 監査 and the office; returns their number.
+    """Append an audit trail link that vouches for the links signed with `key`, and return how many those are.
 
-    Raises WrongKeys, ReasonRequired, DomainError.
+    Notifies the auditors and the privacy office. Raises WrongKeys, ReasonRequired, DomainError.
     """
     keys.require_fitting()
     if not reason.strip():
@@ -39,7 +39,7 @@ def adopt_links(key: str, *, reason: str, at: datetime) -> int:
         )
     number = (Link.objects.filter(table=adoptions.TABLE).aggregate(last=Max("row"))["last"] or 0) + 1
     summary = f"鍵 {key} で署名された履歴{len(links):,}件を追認しました。理由：{reason.strip()}"
-    # The names of a history row, so that the auditor's list of changes shows it as any other.
+    # Use the column names of a history row, so that the auditor's list of changes shows the adoption like any other.
     values = {
         "id": number,
         "key": key,

@@ -1,5 +1,6 @@
-"""変更履歴 on the sheet: who wrote each cell of a 記録票, an activity or a file.
+"""The change history (変更履歴) shown on a printed form: who wrote each cell of a record, an activity or a personal
+file.
 
-`registers` says what an entry consists of. `replay` goes through its `writes` and credits each of its `fields` to one
-of the `steps`. `page` arranges the result for the reader.
+`registers` defines which rows and fields make up an entry. `replay` goes through the entry's `writes` and attributes
+each of its `fields` to one of the `steps`. `page` arranges the result for display.
 """

@@ -1,17 +1,17 @@
-"""What each action is in the history of a sheet. A test lists those of the registers that are left as OTHER."""
+"""Classifies audit trail actions for a sheet's change history. A test lists the register actions left as OTHER."""
 
 from enum import Enum, auto
 
 
 class ActionKind(Enum):
-    DRAFTING = auto()  # on a draft it is told as 作成 or 編集
+    DRAFTING = auto()  # on a draft, shown as creation (作成) or editing (編集)
     RETURN = auto()
     APPROVAL = auto()
     SELF_APPROVAL = auto()
     ACCEPTANCE = auto()
-    CARRY = auto()  # it copies what was written on another version
-    UNDO = auto()  # it may bring an earlier text back, with its author
-    OTHER = auto()  # it is told by its own name
+    CARRY = auto()  # copies text that was written on another version
+    UNDO = auto()  # may restore an earlier text, together with its author
+    OTHER = auto()  # shown under the action's own name
 
 
 _DECLARED = {

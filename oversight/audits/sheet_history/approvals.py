@@ -1,4 +1,4 @@
-"""The approvals that the trail holds: on the version itself, or on the request that rewrote it."""
+"""Finds approvals in the audit trail, recorded either on a version or on the renewal or plan change that rewrote it."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -18,12 +18,15 @@ PLAN_ACCEPTANCES = (MOVE, CALL_OFF, CALL_OFF_START, *LATE_ACTIONS)
 @dataclass(frozen=True)
 class Approval:
     words: str
-    when: datetime | None = None  # the words of a 決裁 on paper name its day
+    when: datetime | None = None  # None for an approval (決裁) on paper, whose text includes its date
 
 
 @dataclass(frozen=True)
 class Request:
-    """A 年度更新 or a 予定の変更. It is approved as a whole, and then writes versions under one of `actions`."""
+    """A renewal (年度更新) or plan change (予定の変更) that is approved as a whole.
+
+    It then writes versions under one of `actions`.
+    """
 
     carried_out: Write
     actions: Sequence[str]
@@ -32,7 +35,7 @@ class Request:
 
 
 def approval_in(write: Write) -> Approval | None:
-    """Return the approval that a step of the procedure gave."""
+    """Return the approval that the history row records, or None if it records none."""
     is_approval = write.kind in (ActionKind.APPROVAL, ActionKind.SELF_APPROVAL)
     may_name_paper = is_approval or write.kind is ActionKind.ACCEPTANCE
     if may_name_paper and paper_approvals.SKIPPED in write.reason:
@@ -43,7 +46,7 @@ def approval_in(write: Write) -> Approval | None:
 
 
 def renewal_requests(writes: Sequence[Write]) -> Iterator[Request]:
-    """Read the writes of a contract's lines and of their batches."""
+    """Yield the approved renewals (年度更新) in the history rows of a contract's renewal lines and their batches."""
     authors: dict[int, Write] = {}
     for write in writes:
         batch = getattr(write.row, "batch_id", None)
@@ -54,7 +57,7 @@ def renewal_requests(writes: Sequence[Write]) -> Iterator[Request]:
 
 
 def plan_requests(writes: Sequence[Write]) -> Iterator[Request]:
-    """Read the writes of an entry's 予定の変更."""
+    """Yield the accepted plan changes (予定の変更) in the history rows of an entry's plan changes."""
     authors: dict[int, Write] = {}
     approvals: dict[int, Approval] = {}
     for write in writes:

@@ -1,4 +1,4 @@
-"""What a step wrote besides the fields: days of effect, the route, a publication, a scan."""
+"""Lists what a step changed besides the traced fields, such as effective dates, the route, a publication or a scan."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
@@ -10,12 +10,12 @@ from registry.activities.models import CollectingForm
 from registry.file_register.models import FileActivity
 from registry.records.models.about import COLUMNS
 
-# These only tie the entry's rows together.
+# These columns only link the entry's rows to each other.
 LINKS = {
     "replaces", "supersedes", "filed_with", "proposal", "version", "file", "linkage", "use", "outsourcing", "provision",
     *COLUMNS,
 }  # fmt: skip
-# The step's own name and reason, or a field, say the same.
+# These columns repeat what the step's name, its reason or a traced field already shows.
 _REPEATED = {
     "id", "status", "position", "return_reason", "answers", "custom_values", "persons_lowest", "persons_highest",
     "lowest", "highest", "number",
@@ -25,7 +25,10 @@ _REPEATED = {
 def details_of(
     writes: Sequence[Write], names: Names, traced: Collection[str], version_names: dict[int, str]
 ) -> list[Change]:
-    """Return each column's first and last value. `traced` are the version's columns that the fields cover."""
+    """Return the net change (first and last value) of each untraced column that the writes changed.
+
+    `traced` names the version's columns to skip, because they are shown as fields.
+    """
     net: dict[tuple[object, str], Change] = {}
     for write in writes:
         if write.is_of_version:

@@ -1,4 +1,4 @@
-"""What the templates of the history show."""
+"""Data classes that the change history templates display."""
 
 from dataclasses import dataclass, field
 from datetime import date, datetime
@@ -18,12 +18,15 @@ class Credit:
     when: datetime
     person: Person
     is_original: bool = False
-    hides_filing: bool = False  # so its reason and its approval are unknown, not missing
+    hides_filing: bool = False  # if true, the reason and the approval are hidden from the reader rather than missing
 
 
 @dataclass(frozen=True)
 class MarginLine:
-    """A cell, or a field that the sheet does not print. Without a credit, `remark` says why."""
+    """The history note beside one cell, or for a field that the sheet does not print.
+
+    If `credit` is None, `remark` explains why no author is shown.
+    """
 
     key: str
     label: str
@@ -40,7 +43,7 @@ class MarginLine:
 
 @dataclass(frozen=True)
 class FieldChange:
-    label: str  # empty where the panel's heading says it
+    label: str  # empty if the panel's heading already names the field
     before: str
     after: str
 
@@ -63,7 +66,7 @@ class LaterVersion:
 
 @dataclass(frozen=True)
 class ReplyLine:
-    """A comment that was answered without a change."""
+    """A reviewer's comment with its reply, where the cell was left unchanged."""
 
     version_name: str
     comment: str
@@ -79,13 +82,14 @@ class ChangeLine:
     credit: Credit
     reason: str
     approval: Approval | None
-    author: Write | None  # of the request that the step carried out
+    author: Write | None  # the write that created the renewal or plan change that this step carried out
     changes: list[FieldChange] = field(default_factory=list)
     is_of_fields: bool = True
-    acceptance: Credit | None = None  # only where nobody approved
+    # shown instead of an approval if there was none; for a scheduled change, its execution
+    acceptance: Credit | None = None
     later: LaterVersion | None = None
     reason_label: str = "理由"
-    proposal: PageLink | None = None  # only if it is not that of the version shown
+    proposal: PageLink | None = None  # set only if it differs from the proposal of the version shown
 
     @property
     def labels(self) -> str:
@@ -105,14 +109,17 @@ class Panel:
 class StepLine:
     key: str
     credit: Credit
-    fields: list[str]  # empty for a step of the procedure
+    fields: list[str]  # empty for a workflow step that changed no field
     reason: str
-    state: str  # why its changes are not on the sheet shown
+    state: str  # why the step's changes are not on the sheet shown
 
 
 @dataclass(frozen=True)
 class StepGroup:
-    """One step that changed something, or a run of those that did not. Newest first."""
+    """A group in the list of steps: one step that changed fields, or consecutive steps that changed none.
+
+    `lines` are newest first.
+    """
 
     lines: list[StepLine]
 

@@ -1,4 +1,7 @@
-"""The values whose changes are followed, each read as a text that is the same for every spelling."""
+"""Defines the fields that the change history traces.
+
+Values are read as normalized text, so equal values compare equal.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -24,7 +27,7 @@ _YES_NO = {
 
 @dataclass(frozen=True)
 class Snapshot:
-    """A version and all rows of its entry, as they were stored at one moment."""
+    """A version and all rows of its register entry, as they were stored at one moment."""
 
     version: models.Model
     rows: list[models.Model]
@@ -38,22 +41,25 @@ class Snapshot:
 class TracedField:
     name: str
     label: str
-    cell: str  # empty where no row of the sheet prints it
+    cell: str  # empty if the sheet does not print the field
     read: Callable[[Snapshot], str]
-    starts_blank: bool = False  # each version gets its own, so nobody has erased the last one's
-    holds_first_day: Callable[[models.Model], bool] | None = None  # asked of a change's version
+    starts_blank: bool = False  # a new version does not copy the value, so a blank is not an erasure
+    # given a changed version, whether this field stores the change's effective date
+    holds_first_day: Callable[[models.Model], bool] | None = None
 
 
 def column(
     model: type[models.Model], name: str, cell: str, label: str = "", *, starts_blank: bool = False
 ) -> TracedField:
-    """Return the field that one column of the version holds."""
+    """Return a TracedField that reads the model field `name` and is printed in `cell`."""
     stored = next(field for field in model._meta.concrete_fields if field.name == name)
     return TracedField(name, label or str(stored.verbose_name), cell, partial(_column_text, stored), starts_blank)
 
 
 def plain(text: str) -> str:
-    """Drop what a browser changes without anybody typing."""
+    """Remove invisible characters and outer whitespace, and normalize line breaks, which browsers change
+    on their own.
+    """
     return "\n".join(strip_invisible(text).strip().splitlines())
 
 
@@ -72,7 +78,10 @@ def _column_text(field: models.Field, snapshot: Snapshot) -> str:
 
 
 def day_text(day: PartialDate) -> str:
-    """The form prints 以降継続 itself, whether it was typed or not."""
+    """Format a partial date without the suffix "and onward" (以降継続), or return "" if it has no start.
+
+    The printed form adds that suffix itself, whether or not the user entered it.
+    """
     if day.start is None:
         return ""
     if day.basis == "day":

@@ -1,4 +1,4 @@
-"""A comparison on one line: what went, what came, and a little of what stands around them."""
+"""Builds a one-line diff of two texts: the removed and added words, with a little context around them."""
 
 import re
 from collections.abc import Iterator
@@ -25,7 +25,7 @@ class DiffSegment:
 
 @dataclass
 class _Edit:
-    """`kept` follows the words that were replaced."""
+    """One replacement in a diff. `kept` is the unchanged text that follows it."""
 
     removed: str = ""
     added: str = ""
@@ -51,7 +51,8 @@ def _edits(before: str, after: str) -> list[_Edit]:
         if not run.changed:
             last.kept += run.text
             continue
-        if last.removed and last.added and _PARTICLE.fullmatch(last.kept):  # it would cut a rewritten phrase up
+        # Merge across a short particle, which would otherwise split a rewritten phrase.
+        if last.removed and last.added and _PARTICLE.fullmatch(last.kept):
             last = edits[-1] = _Edit(last.removed + last.kept, last.added + last.kept)
         elif last.kept:
             edits.append(last := _Edit())
@@ -61,14 +62,18 @@ def _edits(before: str, after: str) -> list[_Edit]:
             last.added += run.text
     for earlier, edit in pairwise(edits):
         number = _ITEM_NUMBER.search(earlier.kept)
-        if number and not edit.added and edit.kept.startswith("、"):  # it is now the number of the next item
+        # After the removal, this number belongs to the next item.
+        if number and not edit.added and edit.kept.startswith("、"):
             earlier.kept = earlier.kept.removesuffix(number[0])
             edit.kept = f"、{number[0]}{edit.kept[1:]}"
     return edits
 
 
 def _pieces(edit: _Edit) -> Iterator[DiffSegment]:
-    """A run of kanji can be several words: from 預金調査 to 財産調査, 調査 has stayed."""
+    """Yield the unchanged, deleted and inserted segments of one replacement.
+
+    A run of kanji can be several words, so a shared start or end counts as unchanged: 調査 in 預金調査 → 財産調査.
+    """
     head = _shared_word(edit.removed, edit.added)
     removed = edit.removed.removeprefix(head)
     added = edit.added.removeprefix(head)
@@ -80,7 +85,7 @@ def _pieces(edit: _Edit) -> Iterator[DiffSegment]:
 
 
 def _shared_word(first: str, second: str) -> str:
-    if first == second:  # it has moved to another group
+    if first == second:  # the word has moved to another group
         return ""
     shared = commonprefix([first, second])  # noqa: RUF071  (letters, not a path)
     return shared if len(shared) >= _SHORTEST_WORD and _KANJI.fullmatch(first + second) else ""

@@ -1,4 +1,4 @@
-"""The way from a row of the trail to the history on its sheet."""
+"""Builds the URL that leads from an audit trail row to the change history on its sheet."""
 
 from django.urls import reverse
 
@@ -13,7 +13,10 @@ from registry.records.sheets.kinds import kind_of
 
 
 def history_url(version: VersionModel, change: Link | None = None) -> str:
-    """Return the page that shows the version, opened at the step of `change`. Empty if its module is off."""
+    """Return the URL of the version's change history page, opened at the step of `change`.
+
+    Returns "" if the register's feature is switched off.
+    """
     query: dict[str, int | str] = {"step": write_key(change.table, change.row)} if change else {}
     if isinstance(version, RecordVersion) and features.is_on(kind_of(version).view_page):
         return reverse("record_history", args=[kind_of(version), version.pk], query=query)

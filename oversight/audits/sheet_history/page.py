@@ -1,4 +1,6 @@
-"""An entry's history as one reader may see it: the margin, the panel and the list of all changes."""
+"""Builds an entry's change history for one reader: the notes beside the cells, the detail panel and the
+list of steps.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -34,13 +36,18 @@ from oversight.audits.sheet_history.writes import Write, read_names, read_writes
 from registry.filing.timeline import timeline_of
 
 _DERIVED = "関連する記録から自動表示"
-_STAMPED_CELLS = ("registered_on", "changed_on", "starts_on")  # every filing sets its day
+# every filing sets these dates, so they do not count as content changes
+_STAMPED_CELLS = ("registered_on", "changed_on", "starts_on")
 _BLANK = "記入なし"
 _HIDDEN = "閲覧できない版での記入"
 
 
 class SheetHistory[Version: VersionModel]:
-    """The whole entry is replayed, since a visible version may copy a hidden one. Nothing of that one is shown."""
+    """The change history of a register entry, arranged around the sheet of the version `shown`.
+
+    All versions are replayed, because a visible version may be a copy of a hidden one. Nothing of a hidden version is
+    shown.
+    """
 
     def __init__(self, entry: RegisterEntry[Version], shown: Version, today: date) -> None:
         self.entry = entry
@@ -62,7 +69,7 @@ class SheetHistory[Version: VersionModel]:
         writes = without_closed_filings(self.writes, readable)
         self._orders = read_orders(writes, shown)
         replay = Replay(writes, self._fields, self._names, self._requests)
-        self._state = replay.versions.get(shown.pk)  # None for a row that was put in around the application
+        self._state = replay.versions.get(shown.pk)  # None if the row was inserted without the application
         self._versions = replay.versions
         self.later_versions = [
             LaterVersion(chapter, first_day, is_planned=first_day > today)
@@ -80,7 +87,9 @@ class SheetHistory[Version: VersionModel]:
 
     @cached_property
     def unprinted(self) -> list[MarginLine]:
-        """Return the fields without a cell that anybody has ever filled in or replied on."""
+        """The history notes for the fields that the sheet does not print, if they were ever filled in or
+        have a reply.
+        """
         texts = self._state.texts if self._state else {}
         return [
             self._margin_line(self._key(field), field.label, texts.get(field.name, ""), None)
@@ -96,7 +105,10 @@ class SheetHistory[Version: VersionModel]:
         return next((line for line in [*self.margin, *self.unprinted] if line.key == key), None)
 
     def latest_line(self) -> MarginLine | None:
-        """Return the cell whose content a person changed last; of one step's, the first on the sheet."""
+        """Return the history note of the most recently changed cell, preferring content that a person changed.
+
+        If one step changed several cells, the first on the sheet is returned.
+        """
         return max([*self.margin, *self.unprinted], key=self._recency, default=None)
 
     def cell_panel(self, line: MarginLine) -> Panel:
@@ -119,7 +131,7 @@ class SheetHistory[Version: VersionModel]:
         return [panel for panel in panels if panel.lines or panel.replies]
 
     def step_of(self, key: str) -> HistoryStep | None:
-        """Return the step that wrote the history row with this key."""
+        """Return the visible step that wrote the history row with this key, or None if there is none."""
         return next((step for step in self._steps if any(write.key == key for write in step.writes)), None)
 
     def keys_of(self, step: HistoryStep) -> set[str]:
@@ -139,7 +151,7 @@ class SheetHistory[Version: VersionModel]:
 
     @cached_property
     def steps(self) -> list[StepLine]:
-        """Return all steps, newest first."""
+        """The steps that the reader may see, newest first."""
         return [
             StepLine(step.first.key, self._credit(step), self._labels(step), step.reason, self._state_of(step))
             for step in reversed(self._steps)
@@ -168,7 +180,10 @@ class SheetHistory[Version: VersionModel]:
         return sorted(edits, key=lambda edit: (not edit.is_original, edit.position))
 
     def _later_edits(self, key: str) -> dict[LaterVersion, list[Edit]]:
-        """Return what each later version adds. A correction of several versions counts once."""
+        """Return a dict from each later version to the edits that it adds to the cell `key`.
+
+        A correction that was applied to several versions is listed once.
+        """
         known = {(edit.step, edit.field, edit.after) for edit in self._edits_in(key)}
         found = {}
         for later in self.later_versions:
@@ -227,7 +242,10 @@ class SheetHistory[Version: VersionModel]:
         return replace(line, credit=self._credit_of(edits[-1]))
 
     def _chapter(self, pk: int) -> Chapter:
-        """A filing lives on in its merged copy, and goes by that one's number."""
+        """Return the version's Chapter, which gives its number and status.
+
+        A filing that was replaced by a merged copy takes that copy's Chapter.
+        """
         own = self.chapters[pk]
         return own if own.period else self.chapters.get(self._merged_into(pk), own)
 
@@ -255,7 +273,7 @@ class SheetHistory[Version: VersionModel]:
             line = lines.setdefault((edit.step, edit.is_original, reason, edit.approval, new.acceptance), new)
             label = self._label(edit) if with_labels or edit.is_first_day else ""
             change = FieldChange(label, "" if edit.follows_base else edit.before, edit.after)
-            if change not in line.changes:  # a correction writes the same into several versions
+            if change not in line.changes:  # a correction writes the same change to several versions
                 line.changes.append(change)
         return list(lines.values())
 
@@ -307,7 +325,10 @@ class SheetHistory[Version: VersionModel]:
         return ""
 
     def _follows_shown(self, step: HistoryStep) -> bool:
-        """Return whether the version shown existed already. In the list such a step would seem to be about it."""
+        """Return whether the step is not a draft edit and happened after the shown version was created.
+
+        In the list, such a step would appear to concern the shown version.
+        """
         return self._state is not None and step.phase is None and step.first.when > self._state.created.when
 
     def _precedes_shown(self, chapter: Chapter) -> bool:

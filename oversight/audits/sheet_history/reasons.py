@@ -1,4 +1,4 @@
-"""Why a field was edited: the reviewer's comment, the reason typed with the step, or that of its filing."""
+"""Finds why a field was edited: a reviewer's comment, the reason entered with the step, or the filing's reason."""
 
 from collections.abc import Iterator, Sequence
 
@@ -21,20 +21,23 @@ class Reasons:
         self._of_filings = {version.pk: entry.filing_reason(version) for version in entry.versions}
 
     def of(self, edit: Edit) -> str:
-        """Return an empty text where none was recorded."""
+        """Return the reason for the edit, or "" if none was recorded."""
         step = edit.step
         if step.phase is None:
             return step.reason
-        if step.returned:  # neither the return's reason nor the filing's was given for this edit
+        if step.returned:  # Neither the return's reason nor the filing's reason explains this particular edit.
             return self._asked_for(edit, step.returned)
         return self._replay.versions[edit.version].reason or self._of_filings[edit.version]
 
     def label_of(self, edit: Edit) -> str:
-        """A draft has one reason for all its cells, which need not explain each of them."""
+        """Return the heading for the edit's reason: "reason" (理由) or "reason for the whole version" (版全体の理由).
+
+        A draft has one reason for all its cells, which may not explain each of them.
+        """
         return "版全体の理由" if edit.step.phase and not edit.step.returned and self.of(edit) else "理由"
 
     def replies_on(self, key: str, fields: Sequence[TracedField]) -> Iterator[tuple[Comment, Write]]:
-        """Yield each 修正せずに回答 on a cell, after its comment."""
+        """Yield (comment, reply) for each comment on the cell that was answered without a change (修正せずに回答)."""
         for comment in self._comments:
             if comment.place == key or any(self._is_about(comment, field) for field in fields):
                 yield from ((comment, answer) for answer in comment.answers if "reply" in answer.changed_columns)
@@ -46,7 +49,9 @@ class Reasons:
         return "\n".join(quotes)
 
     def _answered_elsewhere(self, edit: Edit) -> Iterator[Comment]:
-        """Yield the comments on other sheets that the request which saved the edit has settled."""
+        """Yield the comments on the filing's other sheets that were answered in the HTTP request that
+        saved the edit.
+        """
         saves = [save for save in edit.saves if save.request_id]
         for comment in self._comments:
             if comment.version is None and any(save.goes_with(mark) for save in saves for mark in comment.answers):
@@ -54,7 +59,8 @@ class Reasons:
 
     def _return_of(self, comment: Comment) -> Write | None:
         returns = [step.returned for step in self._replay.steps if step.returned and step.version == comment.version]
-        if comment.written.kind is ActionKind.RETURN:  # 0.8.0 stored an activity's just after its return
+        # Release 0.8.0 stored an activity's comment just after the return.
+        if comment.written.kind is ActionKind.RETURN:
             return next((write for write in reversed(returns) if write.when <= comment.written.when), None)
         return next((write for write in returns if write.when >= comment.written.when), None)
 

@@ -1,7 +1,7 @@
-"""Goes through an entry's writes, and finds for each field of each version the edits that made its text.
+"""Replays an entry's history rows to find, for each field of each version, the edits that produced its text.
 
-A version starts with the edits of the one that it copies. So a copied cell is no change, and nothing that was written
-on a withdrawn draft reaches another version.
+A version inherits the edits of the version that it copies. So a copied cell does not count as a change, and nothing
+written on a withdrawn draft reaches another version.
 """
 
 from collections.abc import Sequence
@@ -24,14 +24,14 @@ _DRAFT = "draft"
 
 @dataclass
 class VersionState:
-    """One version, as far as the replay has come."""
+    """The state of one version at the current point of the history replay."""
 
     created: Write
     last: Write
-    base: VersionState | None = None  # what it was drafted from
+    base: VersionState | None = None  # the version that this one was drafted from
     texts: dict[str, str] = field(default_factory=dict)
     edits: dict[str, list[Edit]] = field(default_factory=dict)  # by field, oldest first
-    reason: str = ""  # why it was filed
+    reason: str = ""  # the reason for filing the version
     returned: Write | None = None
     was_handed_on: bool = False
 
@@ -44,7 +44,10 @@ class VersionState:
         return self.last.status == _DRAFT
 
     def note_first_day(self, edit: Edit) -> None:
-        """A change keeps its own first day in the field where the version before has the start of the period."""
+        """Flag the edit if its field stores the date on which this changed version takes effect.
+
+        A changed version stores that date in the field where the previous version has the start of the period.
+        """
         holds_first_day = edit.field.holds_first_day
         if self.base and holds_first_day and holds_first_day(self.last.row):
             edit.is_first_day = True
@@ -52,7 +55,11 @@ class VersionState:
             edit.follows_base = is_unfiled and edit.before == self.base.texts.get(edit.field.name)
 
     def note_decision(self, write: Write) -> None:
-        """Whoever approved or accepted it read only the last text of each field."""
+        """Attach the approval or acceptance in `write` to the latest edit of each field that was edited on this
+        version.
+
+        Earlier edits do not get it, because the approver saw only the latest text.
+        """
         standing = [edits[-1] for edits in self.edits.values() if edits and edits[-1].version == self.pk]
         for edit in standing:
             edit.approval = approval_in(write) or edit.approval
@@ -61,7 +68,10 @@ class VersionState:
 
 
 class Replay:
-    """`steps` are oldest first, and `versions` by key. It sends no query."""
+    """A replay of an entry's history rows, which attributes each field's text to the steps that wrote it.
+
+    `steps` is oldest first, and `versions` is keyed by primary key. Runs no queries.
+    """
 
     def __init__(
         self, writes: Sequence[Write], fields: Sequence[TracedField], names: Names, requests: Sequence[Request]
@@ -78,7 +88,7 @@ class Replay:
             self._take(operation)
 
     def merged_into(self, pk: int) -> int:
-        """Return the merged copy that has taken a version's place, or else that version."""
+        """Return the id of the merged copy that has replaced version `pk`, or `pk` if there is none."""
         for version in reversed(self.versions.values()):
             if version.created.action == "carry_change" and _base_key(version.created) == pk:
                 return self.merged_into(version.pk)
@@ -120,7 +130,7 @@ class Replay:
         return [version for pk, version in self.versions.items() if pk in keys]
 
     def _rebase(self, version: VersionState) -> bool:
-        """Note what it now stands on, and return whether that is new."""
+        """Update `version.base` to the version that it supersedes or replaces, and return whether the base changed."""
         key = _base_key(version.last)
         base = self.versions.get(key) if key else None
         if base is None or base is version.base:
@@ -188,7 +198,10 @@ class Replay:
     def _taken_edits(
         self, version: VersionState, name: str, text: str, kind: ActionKind, *, is_rebased: bool
     ) -> list[Edit] | None:
-        """Return the edits of a text that this step only restores or carries over; None for one that it writes."""
+        """Return the earlier edits that produced `text` if this step only restores or copies it.
+
+        Returns None if the step itself writes the text.
+        """
         own = version.edits.get(name, [])
         if kind is ActionKind.UNDO:
             for position in reversed(range(len(own))):
@@ -207,7 +220,10 @@ class Replay:
     def _note(
         self, version: VersionState, traced: TracedField, text: str, step: HistoryStep, *, is_original: bool
     ) -> None:
-        """Several saves of a field in one step are one edit, or none if the first text is back."""
+        """Record that the step changed the version's field to `text`.
+
+        Several saves of a field in one step become one edit, or none if the original text is restored.
+        """
         before = version.texts.get(traced.name, "")
         edits = [edit for edit in version.edits.get(traced.name, []) if (edit.step, edit.version) != (step, version.pk)]
         earlier = next((edit for edit in step.edits if edit.field is traced and edit.version == version.pk), None)
@@ -224,10 +240,10 @@ class Replay:
 
 
 def version_key(write: Write) -> int | None:
-    """Return the version that the written row is or hangs on; None for a row of the whole entry."""
+    """Return the id of the version that the written row is or belongs to, or None if it belongs to the whole entry."""
     if write.is_of_version:
         return int(write.row.pk)
-    if isinstance(write.row, PublicEntry):  # it may point to a published copy
+    if isinstance(write.row, PublicEntry):  # its foreign key may point to a published copy
         return None
     return getattr(write.row, "version_id", None)
 

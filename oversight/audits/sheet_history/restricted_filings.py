@@ -1,4 +1,4 @@
-"""A filing that the reader may not open is one step of the history: its acceptance, with what was then accepted."""
+"""Collapses a filing that the reader may not open into one history step: its acceptance, with the accepted content."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -13,11 +13,11 @@ from oversight.audits.sheet_history.writes import Write
 def without_closed_filings(writes: Iterable[Write], readable: Collection[int]) -> list[Write]:
     """Return the writes without the drafts, returns and approvals of any version that is not `readable`."""
     shown: list[Write] = []
-    held: dict[int, list[Write]] = {}  # by version, while it is not accepted
+    held: dict[int, list[Write]] = {}  # writes held back until their version is accepted, by version id
     for write in writes:
         version = version_key(write)
         if version is None and held and not any(earlier.is_of_version for earlier in shown):
-            version = next(iter(held))  # the entry exists only as its first draft
+            version = next(iter(held))  # the entry so far exists only as its first draft
         if version is None or version in readable:
             shown.append(write)
         elif not write.is_of_version:
@@ -30,13 +30,16 @@ def without_closed_filings(writes: Iterable[Write], readable: Collection[int]) -
 
 
 def _without_council_reason(write: Write) -> Write:
-    """The council may have heard the filing in a closed session."""
+    """Return the write with its reason blanked if it is a council step, because the session may have been closed."""
     return replace(write, reason="") if write.action in COUNCIL_STEPS else write
 
 
 def _accepted(acceptance: Write, filing: Sequence[Write]) -> list[Write]:
-    """Return it with the last state of the version's other rows, such as its 帳票, as if it had written them."""
-    # An import, a 移管 or a 年度更新 drafts and accepts in one go, so it hides nobody's approval.
+    """Return the acceptance, followed by a copy of it for the last state of each of the version's related rows.
+
+    The acceptance thus appears to have written those rows, such as the collecting forms (帳票).
+    """
+    # An import, a transfer (移管) or a renewal (年度更新) drafts and accepts at once, so no approval is hidden.
     has_filing = any(not write.goes_with(acceptance) for write in filing)
     acceptance = replace(acceptance, hides_filing=has_filing)
     parts = {write.row: write for write in filing if not write.is_of_version}
@@ -50,7 +53,9 @@ def _accepted(acceptance: Write, filing: Sequence[Write]) -> list[Write]:
 
 
 def _relinked(writes: Iterable[Write]) -> Iterator[Write]:
-    """Compare each write with the last one shown, since the state just before it may be a hidden one."""
+    """Yield the writes with `before` set to the row's last visible state, since the actual previous state may be
+    hidden.
+    """
     last: dict[Model, Model] = {}
     for write in writes:
         yield replace(write, before=last.get(write.row))

@@ -1,4 +1,4 @@
-"""A 一括反映 or a 移管 for a later day is written by the system, but somebody has ordered it."""
+"""Finds who scheduled an entry update (一括反映) or a transfer (移管) that the system carried out on a later day."""
 
 from collections.abc import Sequence
 
@@ -12,7 +12,10 @@ _TRANSFER = "complete_activity_transfer"
 
 
 def read_orders(writes: Sequence[Write], version: VersionModel) -> dict[Write, Write]:
-    """Return the order behind each such write of the version's entry. Without any, it sends no query."""
+    """Return a dict from each automatic entry update or transfer in `writes` to the write that scheduled it.
+
+    Runs no query if there is no automatic write.
+    """
     automatic = [write for write in writes if write.person.pk is None and write.action in (_UPDATE, _TRANSFER)]
     if not automatic:
         return {}
@@ -24,7 +27,7 @@ def read_orders(writes: Sequence[Write], version: VersionModel) -> dict[Write, W
     }
     found = {}
     for write in automatic:
-        # The system repeats the order's reason. If several people gave the same, nobody is named.
+        # The system copies the reason of the scheduling write. If several people gave that reason, credit nobody.
         fitting = [order for order in orders[write.action] if order.reason == write.reason and order.when <= write.when]
         if len({order.person.pk for order in fitting}) == 1:
             found[write] = fitting[-1]

@@ -1,4 +1,6 @@
-"""A step is one line of すべての変更, and an edit is what it did to one field."""
+"""Defines a history step, which is one line of the list of all changes (すべての変更), and its edits to
+single fields.
+"""
 
 import dataclasses
 from dataclasses import dataclass
@@ -9,7 +11,7 @@ from oversight.audits.sheet_history.approvals import Approval
 from oversight.audits.sheet_history.fields import TracedField
 from oversight.audits.sheet_history.writes import Write
 
-# The margin has no room for the permission table's names.
+# The labels in the permission table are too long for the sheet's margin.
 _SHORT_LABELS = {
     "correct_record": "正誤",
     "correct_activity": "訂正",
@@ -31,7 +33,7 @@ _SHORT_LABELS = {
 
 
 class Phase(Enum):
-    """When a draft was edited."""
+    """The stage at which a draft was edited, which determines the step's label."""
 
     CREATION = auto()
     DRAFT = auto()
@@ -41,13 +43,13 @@ class Phase(Enum):
 
 @dataclass(eq=False)
 class HistoryStep:
-    """One operation, or the saves of a draft that one person made in a row on one day."""
+    """One line of a change history: one operation, or one person's consecutive saves of a draft on one day."""
 
     writes: list[Write]
-    version: int | None  # the one that it is mainly about
-    phase: Phase | None  # None unless it edits a draft
+    version: int | None  # id of the version that the step mainly concerns
+    phase: Phase | None  # None unless the step edits a draft
     reason: str
-    returned: Write | None = None  # the return that it follows
+    returned: Write | None = None  # the return (差戻し) that preceded this step
     edits: list[Edit] = dataclasses.field(default_factory=list)
 
     @property
@@ -73,13 +75,13 @@ class Edit:
     before: str
     after: str
     when: datetime
-    position: int  # of its operation, since a clock can be set back
-    is_original: bool  # the entry began with it
+    position: int  # ordinal of the edit's operation; used for ordering, since a clock can be set back
+    is_original: bool  # part of the entry's initial text
     approval: Approval | None = None
-    acceptance: Write | None = None  # the office's 登録 or 受理
+    acceptance: Write | None = None  # the office's registration (登録) or acceptance (受理)
     saves: list[Write] = dataclasses.field(default_factory=list)
-    is_first_day: bool = False  # it says from when a change holds
-    follows_base: bool = False  # `before` is the first day of the version before, which still stands
+    is_first_day: bool = False  # the edit sets the date on which a change takes effect
+    follows_base: bool = False  # `before` is the previous version's start date, which remains valid
 
 
 def short_label(write: Write) -> str:

@@ -1,4 +1,4 @@
-"""The history pages lie beside their entries' own."""
+"""URLs of the change history pages of activities, personal files and records."""
 
 from django.urls import path
 

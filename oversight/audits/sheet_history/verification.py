@@ -1,4 +1,4 @@
-"""What the last verification of the trail says about one entry."""
+"""Reports the result of the latest audit trail verification for one entry."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -21,12 +21,18 @@ class Verdict:
 
 
 def verdict_on(writes: Sequence[Write], today: date) -> Verdict:
-    """It is green only if the verification has read the last of `writes`."""
+    """Return the result of the latest audit trail verification for these history rows.
+
+    It shows success only if that verification included the newest of `writes`.
+    """
     return verdict_of(lambda check: _covers(check, writes), today)
 
 
 def verdict_of(covers: Callable[[TrailCheck], bool], today: date) -> Verdict:
-    """`covers` tells whether a verification has read all that the page shows."""
+    """Return the result of the latest audit trail verification, for display.
+
+    `covers(check)` must return whether that verification included everything that the page shows.
+    """
     check = TrailCheck.objects.last()
     if check is None:
         return Verdict("未検証")

@@ -1,6 +1,7 @@
-"""変更履歴 of one entry. `?as_of=` or `?version=` chooses the sheet, and `?cell=` or `?step=` the panel.
+"""Views for one entry's change history (変更履歴).
 
-`?print=1` lays it out for paper, with the panels of all changed cells.
+`?as_of=` or `?version=` selects the sheet, and `?cell=` or `?step=` selects the panel. `?print=1` gives a print layout
+with the panels of all changed cells.
 """
 
 from datetime import date

@@ -1,4 +1,4 @@
-"""An entry's history rows in their order, and which of them one operation wrote."""
+"""Reads an entry's history rows in order, and groups them by the operation that wrote them."""
 
 import heapq
 from collections.abc import Iterable, Iterator, Sequence
@@ -13,9 +13,9 @@ from nerima_core.history.record_history import VersionRow
 from nerima_core.history.versions import VersionModel
 from oversight.audits.sheet_history.action_kinds import KIND_BY_ACTION, ActionKind
 
-# Writes outside a request have no id to tie them together; a command's all have the same.
+# The request id cannot group writes alone: those outside a request have none, and a command's all share one.
 _ONE_OPERATION = timedelta(minutes=1)
-# One operation may write these twice. Any other column that is written again begins the next.
+# One operation may write these columns twice. Writing any other column again starts a new operation.
 _SET_IN_STAGES = {"status", "route", "valid_from", "valid_to", "replaces_id"}
 
 
@@ -32,7 +32,7 @@ class Person:
 
 @dataclass(frozen=True, eq=False)
 class Write:
-    """One history row. `row` and `before` are unsaved instances with the values after and before it."""
+    """One history row. `row` and `before` are unsaved model instances with the values after and before the write."""
 
     table: str
     number: int
@@ -44,8 +44,8 @@ class Write:
     request_id: str
     row: Model
     before: Model | None
-    version_row: VersionRow | None  # the history row itself, if it is a version's
-    hides_filing: bool = False  # an acceptance that stands for a filing which the reader may not open
+    version_row: VersionRow | None  # the history row itself, if the written row is a version
+    hides_filing: bool = False  # true for an acceptance shown in place of a filing that the reader may not open
 
     @property
     def key(self) -> str:
@@ -75,18 +75,21 @@ class Write:
         return {name for name in columns if getattr(self.before, name) != getattr(self.row, name)}
 
     def goes_with(self, other: Write) -> bool:
-        """Return whether the same person wrote both in one request."""
+        """Return whether the same user made both writes in the same request, less than a minute apart."""
         is_same_request = self.person.pk == other.person.pk and self.request_id == other.request_id
         return is_same_request and abs(self.when - other.when) < _ONE_OPERATION
 
 
 def write_key(table: str, number: int) -> str:
-    """Return how a URL names a history row."""
+    """Return the key that identifies a history row in a URL."""
     return f"{table.partition('_historical')[2]}-{number}"
 
 
 def read_writes(*histories: QuerySet) -> list[Write]:
-    """Return them oldest first, in one query for each. A clock that was set back does not reorder a table."""
+    """Return the rows of the history querysets as one list, oldest first, using one query for each.
+
+    Rows of one table keep their insertion order even if the clock was set back.
+    """
     return list(heapq.merge(*map(_writes_in, histories), key=lambda write: write.when))
 
 
@@ -111,7 +114,10 @@ def _writes_in(history: QuerySet) -> Iterator[Write]:
 
 
 def read_names(writes: Sequence[Write], without: Iterable[str]) -> Names:
-    """Return the names behind their foreign keys, in one query for each table that they point to."""
+    """Load the display names of the rows that the writes' foreign keys point to, with one query per related table.
+
+    The fields named in `without` are skipped.
+    """
     skipped = set(without)
     keys: dict[type[Model], set[int]] = {}
     for write in writes:
@@ -125,7 +131,7 @@ def read_names(writes: Sequence[Write], without: Iterable[str]) -> Names:
 
 
 def operations(writes: Iterable[Write]) -> list[list[Write]]:
-    """Group the writes by the call of a service that made them."""
+    """Group consecutive writes by the service call that made them."""
     groups: list[list[Write]] = []
     for write in writes:
         if groups and _continues(groups[-1], write):
@@ -140,7 +146,7 @@ def _continues(operation: Sequence[Write], write: Write) -> bool:
     if not write.goes_with(operation[-1]):
         return False
     if write.action != first.action:
-        # Whatever copies or rewrites a version writes its 帳票 under this name.
+        # Any step that copies or rewrites a version saves its collecting forms (帳票) under this action.
         return write.action == "edit_collecting_forms" and _writes_forms(operation, write)
     if first.reason and write.reason and first.reason != write.reason:
         return False

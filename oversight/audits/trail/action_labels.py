@@ -1,4 +1,4 @@
-"""The names of the actions (操作) that the trail can hold."""
+"""Lists and searches the labels of the actions (操作) that can appear in the audit trail."""
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.text import name_key, search_key
@@ -12,7 +12,7 @@ def action_labels() -> list[str]:
 
 
 def is_in_an_action(words: str) -> bool:
-    """Whether one name has all the words. The index also has the names that earlier releases wrote."""
+    """Return whether any one action label contains all the words, including labels that earlier releases stored."""
     wanted = search_key(words).split()
     stored = IndexedChange.objects.order_by().values_list("action_label", flat=True).distinct()
     for labels in (action_labels(), stored):

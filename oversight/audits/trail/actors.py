@@ -1,4 +1,4 @@
-"""操作者: the accounts that a typed name means, former accounts and former names too."""
+"""Resolves a name entered in the actor (操作者) filter to accounts, including former accounts and former names."""
 
 from dataclasses import dataclass
 
@@ -13,7 +13,10 @@ _NAMED = 5
 
 @dataclass(frozen=True)
 class Actors:
-    """What was typed, and the names of those whom it means by their key; None is the system's."""
+    """The accounts that match the text entered in the actor filter.
+
+    `names` maps user ids to display names. The key None is the system.
+    """
 
     text: str
     names: dict[int | None, str]
@@ -23,18 +26,22 @@ class Actors:
 
     @property
     def condition(self) -> Q:
-        """For the index of changes."""
+        """A Q object that filters IndexedChange to the rows written by these actors."""
         return Q(actor__in=self.names.keys() - {None}) | (Q(actor=None) if None in self.names else Q())
 
     @property
     def words(self) -> str:
-        """For a heading."""
+        """The actors' names for a heading: the first five, then a count of the rest."""
         names = list(self.names.values())
         return "、".join(names[:_NAMED]) + (f"ほか{len(names) - _NAMED}人" if len(names) > _NAMED else "")
 
 
 def find(text: str) -> Actors:
-    """Whoever has had that user name; else all with `text` in a name or user name that they have had."""
+    """Return the accounts that have ever had `text` as their username.
+
+    If there are none, return all accounts with `text` in a current or former name or username. The system can match
+    too.
+    """
     key, rows = name_key(text), list(User.history.order_by("history_id").values_list("id", "username", "name"))
     names: dict[int | None, str] = {pk: f"{name}（{username}）" for pk, username, name in rows}
     names[None] = SYSTEM.acting_as().name
@@ -46,11 +53,11 @@ def find(text: str) -> Actors:
 
 
 def choices() -> list[tuple[str, str]]:
-    """User name and name of every account."""
+    """Return (username, name) for every account, with inactive accounts marked in the name."""
     rows = User.objects.values_list("username", "name", "is_active")
     return [(username, name if is_active else f"{name}（無効）") for username, name, is_active in rows]
 
 
 def username_of(pk: int) -> str:
-    """The last one; the number itself, which `find` then refuses, where no such account ever was."""
+    """Return the account's latest username, or "#<pk>" if it never existed, which `find` will not match."""
     return User.history.filter(id=pk).order_by("history_id").values_list("username", flat=True).last() or f"#{pk}"

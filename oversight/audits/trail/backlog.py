@@ -1,4 +1,4 @@
-"""What a request does about the changes that are not indexed yet: it adds a few, and queues the rest."""
+"""Keeps the audit trail's search index current: a request indexes a small backlog itself, and queues a large one."""
 
 from django.db import connection
 from django.http import HttpRequest
@@ -9,22 +9,28 @@ from nerima_core.exchange import slow_requests
 from nerima_core.notices.workers import queues
 from oversight.audits.trail import grouping, indexing
 
-ON_A_PAGE = 100  # changes that a page indexes itself, so that it shows what was just saved
+ON_A_PAGE = 100  # most changes that a page indexes itself, so that it shows what was just saved
 
 
 def before_page() -> int:
-    """Return how many changes the page cannot find yet."""
+    """Index a small backlog of changes before a page is shown, or queue a large one.
+
+    Return how many remain unindexed.
+    """
     return _index_or_queue(ON_A_PAGE)
 
 
 def before_file(request: HttpRequest) -> int:
-    """Return how many changes the file will lack. A browser's file is made by a job instead, and lacks none."""
+    """Index pending changes before an export, and return how many the file will lack.
+
+    With a large backlog, a browser's request continues as a job, which indexes everything first.
+    """
     if isinstance(request, slow_requests.JobRequest):
         indexing.complete()
         return 0
     if indexing.left() > ON_A_PAGE:
         slow_requests.continue_as_job(request)
-    return _index_or_queue(indexing.AT_ONCE)  # the download waits for it
+    return _index_or_queue(indexing.AT_ONCE)  # the download waits for this batch
 
 
 def _index_or_queue(most: int) -> int:
@@ -38,14 +44,14 @@ def _index_or_queue(most: int) -> int:
 
 
 def keep_up() -> int:
-    """Index one batch for the worker, and return how many changes are left."""
+    """Index one batch of changes in the worker, and return how many are left (0 if the database is read-only)."""
     if not indexing.left() or connection.is_read_only:  # type: ignore[attr-defined]
         return 0
     return indexing.catch_up()
 
 
 def keep_grouping() -> bool:
-    """Group one batch for the worker, and return whether more may be left."""
+    """Group one batch of indexed changes into operations in the worker, and return whether more may be left."""
     return not connection.is_read_only and grouping.catch_up()  # type: ignore[attr-defined]
 
 
@@ -56,6 +62,6 @@ def _queue() -> None:
 
 @task(queue_name=queues.INTERACTIVE, priority=-1)
 def index_more() -> None:
-    """Index one batch and queue the next, so that a print can come in between."""
+    """Index one batch of changes and queue the next, so that a print job can run in between."""
     if indexing.catch_up():
         _queue()

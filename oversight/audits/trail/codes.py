@@ -1,4 +1,4 @@
-"""Names for the stored codes and JSON values of fields that have no `choices`."""
+"""Provides display text for the stored codes and JSON values of fields that have no `choices`."""
 
 from collections.abc import Callable, Mapping
 from datetime import date
@@ -54,18 +54,24 @@ _ISSUE_OPTIONS = {
 
 
 class Layouts:
-    """The layouts whose wording names the parts of papers. Each table is read once, and only when needed."""
+    """A lazy cache of print layouts, for looking up the labels of paper sections and checklist items.
+
+    Each table is read at most once.
+    """
 
     @cached_property
     def _versions(self) -> list[SheetLayout]:
         return list(SheetLayout.objects.order_by(F("valid_from").asc(nulls_first=True)))
 
     def _parts(self, code: str, name: str) -> dict[str, Any]:
-        """By key, from all versions: an old paper may have a part that the newest lacks."""
+        """Return the entries of the layout's list `name` by key, merged from all versions of the layout.
+
+        An old document may have a part that the newest version lacks.
+        """
         return {part["key"]: part for one in self._versions if one.code == code for part in one.wording[name]}
 
     def latest(self, code: str) -> SheetLayout:
-        """The newest version."""
+        """Return the newest version of the layout with this code."""
         return [one for one in self._versions if one.code == code][-1]
 
     @cached_property
@@ -77,21 +83,21 @@ class Layouts:
         return dict(Checklist._base_manager.values_list("pk", "layout_code"))
 
     def heading(self, paper: int, key: str, choices: Mapping[str, int]) -> str:
-        """Of a paper's section."""
+        """Return the heading of a paper's section without whitespace, or "body" (本文) if it has none."""
         sections = self._parts(self._of_papers[paper], "sections")
         return "".join(heading_of(sections[key], choices).split()) or "本文"
 
     def question(self, checklist: int, key: str) -> str:
-        """Of a checklist."""
+        """Return the text of the checklist's question `key`."""
         return str(self._parts(self._of_checklists[checklist], "items")[key]["text"])
 
     def answer(self, checklist: int, code: str) -> str:
-        """To a checklist's question."""
+        """Return the label of an answer code in the checklist's layout."""
         return str(self.latest(self._of_checklists[checklist]).wording["answers"][code])
 
 
 def listed(value: Any) -> str:
-    """Any JSON value whose keys are Japanese: a line for each key."""
+    """Format a JSON value as Japanese display text, with one line for each key of a dict. Keys are not translated."""
     if isinstance(value, bool):
         return "はい" if value else "いいえ"
     if isinstance(value, dict):
@@ -127,7 +133,10 @@ def _options(options: Mapping[str, Any]) -> str:
 
 
 def _assignment(columns: Mapping[str, Any]) -> str:
-    """The person and the department stand in the request's 内容."""
+    """Format a role assignment's role and period.
+
+    The person and the department are omitted, because the access request's description (内容) shows them.
+    """
     days = {"開始日": columns["valid_from"], "終了日の翌日": columns["valid_to"]}
     period = {label: format_date(date.fromisoformat(day)) for label, day in days.items() if day}
     return listed({"役割": Role(columns["role"]).label} | period)
@@ -156,7 +165,7 @@ def _issue_options(options: Mapping[str, object]) -> str:
     return listed(named)
 
 
-# (the stored value, its history row, the layouts) → its name. A code that is no longer known raises LookupError.
+# (stored value, its history row, the layouts) → display text. An unknown code raises LookupError.
 Namer = Callable[[Any, Any, Layouts], str]
 
 
@@ -169,7 +178,7 @@ def _layout(code: str, row: Any, layouts: Layouts) -> str:
 
 
 _REGISTER = _by_value(lambda code: registers.get(code).label)
-# A paper as it was issued: thousands of values under English keys, which the paper itself shows better.
+# A snapshot of an issued document has thousands of values under English keys. The document shows them better.
 _ISSUED = _by_value(lambda printed: "保存済（内容は保存値のとおり）")
 _COUNT = _by_value(lambda rows: f"{len(rows)}件（内容は保存値のとおり）")
 

@@ -1,7 +1,7 @@
-"""History rows as the auditor's page and the evidence PDF show them.
+"""Formats history rows for the auditor's page and the evidence PDF.
 
-`history.changes` names choices, dates and foreign keys. Its texts also fill the index and the exported files, which
-keep their released values, so the remaining codes and JSON are named here.
+`history.changes` already formats choices, dates and foreign keys. Its texts also go into the index and exported files,
+whose values must stay as released, so the remaining codes and JSON are formatted here.
 """
 
 import json
@@ -42,7 +42,10 @@ _ISO_DATE = re.compile(r"\d{4}-\d\d-\d\d$")
 
 
 def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
-    """As `history.changes.between`, with names in place of codes and JSON."""
+    """Return the changed fields of each (before, after) pair of history rows, with codes and JSON as readable text.
+
+    This extends `history.changes.between`.
+    """
     pairs, layouts = list(pairs), codes.Layouts()
     fields = fields_by_label(pairs[0][1]) if pairs else {}
     return [
@@ -52,7 +55,10 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
 
 
 def named(writes: Sequence[HistoryEntry]) -> list[HistoryEntry]:
-    """The entries with such changes; some queries for each table."""
+    """Return copies of the history entries whose changes show codes and JSON as readable text.
+
+    Runs a few queries per table.
+    """
     found: dict[models.Model, list[Change]] = {}
     for model in {type(write.after) for write in writes}:
         pairs = [(write.before, write.after) for write in writes if write.before and type(write.after) is model]
@@ -61,7 +67,7 @@ def named(writes: Sequence[HistoryEntry]) -> list[HistoryEntry]:
 
 
 def fields_by_label(history: Any) -> dict[str, Any]:
-    """The fields that a change's label identifies: not those that share theirs with another."""
+    """Return a history model's tracked fields by verbose name, omitting fields that share their name with another."""
     labels = [str(field.verbose_name) for field in history.tracked_fields]
     return {label: one for label, one in zip(labels, history.tracked_fields, strict=True) if labels.count(label) == 1}
 
@@ -76,7 +82,7 @@ def coded_labels(history: Any) -> set[str]:
 
 
 def subject(register: str, text: str) -> str:
-    """What a record of the model `register` is called; `text` is its `__str__`."""
+    """Return the display name of a row of the model labelled `register`, given its `__str__` as `text`."""
     if register in _NAMED_BY_CODE:
         return registers.filter_label(register)
     if register in _NAMED_BY_DATE:
@@ -98,7 +104,10 @@ def _named(change: Change, field: Any, before: Any, after: Any, layouts: codes.L
 
 
 def _day_label(version: ActivityVersion) -> str:
-    """One column fills two cells of the sheet, and a 移管 copies whichever day came last."""
+    """Return the label for an activity version's `registered_on`: registration date, change date, or both.
+
+    That column fills two cells of the sheet, and a transfer (移管) copies whichever date came last.
+    """
     if not version.replaces_id:
         return "登録年月日"
     return "登録・変更年月日" if version.moved else "変更年月日"
@@ -118,7 +127,9 @@ def _text(key: str, field: Any, row: Any, text: str, layouts: codes.Layouts) -> 
 
 
 def _wording(label: str, before: Any, after: Any) -> list[Change]:
-    """A change for each text of a layout that differs, under the name that the layout's editor gives it."""
+    """Return a Change for each text that differs between two history rows of a layout, labelled as in the layout
+    editor.
+    """
     sheet = catalog.for_layout(after.code)
     new = {name: getattr(after, name) for name in ("code", *layout_parts.PRINTED)}
     old: dict[str, Any] = new | {"wording": before.wording if before else {}}
@@ -140,7 +151,7 @@ def _settings(layout: catalog.Layout) -> dict[layout_parts.Path, Any]:
 
 @dataclass(frozen=True)
 class StoredValues:
-    """What one write set, exactly as it was signed: label, column and JSON text of each field."""
+    """The values that one write set, exactly as they were signed: each field's label, column name and JSON text."""
 
     sequence: int
     row: Any
@@ -148,7 +159,10 @@ class StoredValues:
 
 
 def stored_values(trails: Iterable[Sequence[Any]], links: Iterable[Link]) -> list[StoredValues]:
-    """For the history rows of each part of a record, newest first. Encrypted personal data is left out."""
+    """Return the signed values that each history row set, newest first. Encrypted personal data is omitted.
+
+    `trails` has one sequence of history rows for each part of a record.
+    """
     by_row = {(link.table, link.row): link for link in links}
     found = [one for rows in trails if rows for one in _stored_values(rows, by_row)]
     return sorted(found, key=lambda one: -one.sequence)
@@ -163,7 +177,7 @@ def _stored_values(rows: Sequence[Any], by_row: dict[tuple[str, int], Link]) -> 
     found: list[StoredValues] = []
     was: dict[str, Any] = {}
     for row in rows:
-        # A row without a readable link is among the page's faults.
+        # Skip a row without a readable link. The page lists it among the verification errors.
         with suppress(*_UNREADABLE):
             link = by_row[row._meta.db_table, row.pk]
             now = json.loads(link.content)["values"]

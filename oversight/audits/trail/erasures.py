@@ -1,4 +1,6 @@
-"""The index forgets what earlier releases stored in clear about a request, once that is erased."""
+"""Removes from the search index the texts that earlier releases stored unencrypted about an erased
+disclosure request.
+"""
 
 from collections.abc import Iterable
 
@@ -13,7 +15,10 @@ from oversight.audits.models import IndexedChange
 
 
 def forget(rows: Iterable[Erasure], **kwargs: object) -> None:
-    """Also a receiver of `rows_written`. A certificate that names nothing as remaining leaves nothing to forget."""
+    """Blank the unencrypted texts in the search index for the disclosure request of each erasure.
+
+    An erasure that lists nothing as remaining is skipped. Also used as a receiver of `rows_written`.
+    """
     for case in (one.case for one in rows if one.remains):
         tables, about = {model._meta.label_lower: model for model in names.tables()}, Q()
         for register, model in tables.items():
@@ -23,14 +28,17 @@ def forget(rows: Iterable[Erasure], **kwargs: object) -> None:
 
 
 def _blank(change: IndexedChange, model: type[Model], number: str) -> bool:
-    """Whether it had such a text."""
+    """Replace the indexed change's unencrypted texts with a placeholder, and return whether it had any.
+
+    Does not save.
+    """
     labels, reason = names.once_clear_columns(model).values(), vars(change)["reason"]
     has_reason = is_clear(reason) and reason != change.action_label
     if has_reason:
         change.reason = STAND_IN
     for one in (typed := [one for one in change.changes if one[0] in labels]):
         one[1:] = [text and STAND_IN for text in one[1:]]
-    if typed and model is Look:  # its name had the purpose
+    if typed and model is Look:  # the subject of an access log row contained the purpose
         change.subject = number
     change.key = search_key("\n".join([change.subject, *(text for one in change.changes for text in one[1:])]))
     return has_reason or bool(typed)

@@ -1,4 +1,7 @@
-"""The labels that forms give to fields. The trail has the model's: 委託先の名称 is 相手方の名称 there."""
+"""Lets the audit trail be searched by the labels that forms give to fields.
+
+The trail stores the model's label, which can differ: the form's 委託先の名称 is stored as 相手方の名称.
+"""
 
 from collections.abc import Iterator
 from functools import cache
@@ -12,7 +15,7 @@ from nerima_core.history.chain import tables
 
 
 def changed_field(words: str) -> Q:
-    """The indexed changes of a field that has `words` in one of its labels."""
+    """Return a Q object for the indexed changes to a field whose model label or form label contains `words`."""
     found = Q(fields__contains=words)
     for register, stored in sorted({(register, stored) for label, register, stored in _labels() if words in label}):
         found |= Q(register=register) & (Q(fields__startswith=f"{stored}\n") | Q(fields__contains=f"\n{stored}\n"))
@@ -22,7 +25,7 @@ def changed_field(words: str) -> Q:
 
 
 def is_in_a_label(words: str) -> bool:
-    """Whether `changed_field` can find anything."""
+    """Return whether any field's model label or form label contains `words`."""
     return any(words in label for label in field_labels())
 
 
@@ -35,7 +38,10 @@ def field_labels() -> set[str]:
 
 @cache
 def _lists() -> dict[str, str]:
-    """The models whose rows are the lines of one field of a form, such as an incident's 件数・人数, with that label."""
+    """Return a dict from model label to verbose name, for the models whose rows are the lines of one form field.
+
+    An example is an incident's quantities (件数・人数).
+    """
     metas = (history.instance_type._meta for history in tables().values())
     return {
         meta.label_lower: str(meta.verbose_name)
@@ -46,7 +52,7 @@ def _lists() -> dict[str, str]:
 
 @cache
 def _labels() -> set[tuple[str, str, str]]:
-    """The form's label, the model, and the model's label, where the two differ."""
+    """Return (form label, model, model field label) for each ModelForm field whose label differs from the model's."""
     get_resolver().url_patterns  # noqa: B018  imports the views, and so their forms
     return {
         (str(label), form._meta.model._meta.label_lower, str(field.verbose_name))

@@ -1,4 +1,6 @@
-"""The rows that one person wrote in one request are one operation, which goes by the sequence of its first row."""
+"""Groups the indexed changes that one user wrote in one request into an operation, keyed by its first
+row's sequence.
+"""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -15,14 +17,20 @@ _COLUMNS = ["request_id", "operation", "is_creation"]
 
 
 def note_request(row: IndexedChange, signed: Mapping[str, Any]) -> None:
-    """`signed` are the values of its link."""
+    """Set `request_id` and `is_creation` on a user's indexed change from `signed`, the values in its audit trail link.
+
+    Does not save.
+    """
     if row.actor is not None:
         row.request_id = signed.get("request_id") or None
         row.is_creation = signed["history_type"] == "+"
 
 
 def group(rows: Sequence[IndexedChange]) -> None:
-    """Set `operation` on rows that come oldest first. A long request also has rows in earlier batches."""
+    """Set `operation` on indexed changes, which must be oldest first. Does not save.
+
+    A long request may have rows in earlier batches, whose operation is reused.
+    """
     stored = IndexedChange.objects.filter(request_id__in={row.request_id for row in rows if row.request_id})
     begun = stored.order_by().values_list("request_id", "actor").annotate(Min("operation"))
     operations = {(request, actor): operation for request, actor, operation in begun}
@@ -38,7 +46,10 @@ def ungrouped() -> QuerySet[IndexedChange]:
 
 
 def catch_up() -> bool:
-    """Group one batch of what an earlier release indexed, and return whether more may be left."""
+    """Group one batch of the changes that an earlier release indexed into operations.
+
+    Return whether more may be left.
+    """
     rows = list(ungrouped().order_by("sequence").only("actor")[:_AT_ONCE])
     links = Link.objects.only("content").in_bulk([row.sequence for row in rows])
     for row in rows:

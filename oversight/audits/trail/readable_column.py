@@ -1,4 +1,7 @@
-"""An export's 変更の内容 keeps its released codes and JSON, so a further column names them as a record's page does."""
+"""Adds an export column that shows changes in readable form, as a record's history page does.
+
+The existing column (変更の内容) must keep its released codes and JSON.
+"""
 
 from collections.abc import Sequence
 from itertools import batched
@@ -12,7 +15,10 @@ from oversight.audits.trail.searching import change_lines
 
 
 def readable_column(rows: Sequence[IndexedChange]) -> Column:
-    """Read the history again for only those rows that changed a coded field."""
+    """Return an export column with each row's changes, showing codes and JSON as readable text.
+
+    The history is read again only for rows that changed a coded field.
+    """
     labels = {history.instance_type._meta.label_lower: display.coded_labels(history) for history in tables().values()}
     coded = {row.sequence: row for row in rows if labels.get(row.register, set()) & set(row.fields.splitlines())}
     texts: dict[int, str] = {}
@@ -25,7 +31,10 @@ def readable_column(rows: Sequence[IndexedChange]) -> Column:
 
 
 def _merged_lines(indexed: IndexedChange, named: IndexedChange, coded_labels: set[str]) -> str:
-    """Take all other fields from the index, which leaves out encrypted and erased texts."""
+    """Return a row's changes as text, taking the coded fields from `named` and all others from `indexed`.
+
+    The index is used for the others because it omits encrypted and erased texts.
+    """
     changes: list[list[str]] = []
     for change in indexed.changes:
         label = change[0]

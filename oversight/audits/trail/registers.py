@@ -1,4 +1,4 @@
-"""The registers that staff know (台帳), and which tracked tables make up each."""
+"""Maps the tracked models to the registers (台帳) by which staff know them."""
 
 import json
 from collections.abc import Iterable
@@ -17,7 +17,10 @@ RETIRED = "廃止された台帳"
 
 
 class Register(NamedTuple):
-    """`members` are models and whole apps; a model that is named belongs there, whichever register has its app."""
+    """A register (台帳) in the audit trail search: its label and the models in it.
+
+    `members` are model labels and app labels. A model's own entry takes precedence over its app's.
+    """
 
     label: str
     members: tuple[str, ...]
@@ -67,38 +70,41 @@ _KEY_OF = {member: key for key, register in REGISTERS.items() for member in regi
 
 
 def key_of(model: str) -> str | None:
-    """The register of a model such as `records.linkageversion`."""
+    """Return the key of the register that has the model, such as `records.linkageversion`, or None if none has it."""
     return _KEY_OF.get(model) or _KEY_OF.get(model.partition(".")[0])
 
 
 def label_of(model: str) -> str:
-    """The name of its register."""
+    """Return the label of the model's register, or `RETIRED` if it belongs to none."""
     key = key_of(model) if "." in model else None
     return REGISTERS[key].label if key else RETIRED
 
 
 @cache
 def tracked_models() -> dict[str, str]:
-    """Every model with a history, and its Japanese name."""
+    """Return a dict from the label of every model with a history to its Japanese verbose name."""
     metas = [history.instance_type._meta for history in tables().values()]
     return {meta.label_lower: str(meta.verbose_name) for meta in metas}
 
 
 @cache
 def owners_of(model: str) -> set[str]:
-    """Return the models of the same register that a row of `model` must belong to."""
+    """Return the models in the same register to which `model` has a non-null foreign key."""
     fields = apps.get_model(model)._meta.concrete_fields if model in tracked_models() else ()
     linked = {field.related_model._meta.label_lower for field in fields if field.many_to_one and not field.null}
     return {other for other in linked if key_of(other) == key_of(model)}
 
 
 def models_of(value: str) -> list[str]:
-    """What the filter `register` asks for: the models of a register, or a single model."""
+    """Return the model labels that a value of the `register` filter selects: a register's models, or a single model."""
     return [model for model in tracked_models() if key_of(model) == value] if value in REGISTERS else [value]
 
 
 def filter_label(value: str) -> str:
-    """「記録票」 for a register, 「記録票（電算結合）」 for one of its models."""
+    """Return the label for a value of the `register` filter.
+
+    For example 「記録票」 for a register, and 「記録票（電算結合）」 for one of its models.
+    """
     if value in REGISTERS:
         return REGISTERS[value].label
     register, name = label_of(value), tracked_models()[value]
@@ -106,7 +112,7 @@ def filter_label(value: str) -> str:
 
 
 def labelled(faults: Iterable[Fault]) -> list[Fault]:
-    """The faults with each table called as staff know it."""
+    """Return copies of the verification errors with each database table name replaced by its Japanese label."""
     labels = _table_labels()
     return [replace(fault, table=labels.get(fault.table, RETIRED)) for fault in faults]
 
@@ -122,5 +128,5 @@ def _table_labels() -> dict[str, str]:
 
 @cache
 def released_names() -> dict[str, str]:
-    """The names that exported files have given the models, which stay when a model is renamed."""
+    """Return the name that exported files use for each model. These names stay the same when a model is renamed."""
     return json.loads((settings.BASE_DIR / "fixtures" / "released-table-names.json").read_text(encoding="utf-8"))

@@ -1,4 +1,4 @@
-"""通常と異なる操作 that no second person saw, or that changed a register outside its procedure, by kind."""
+"""Finds the unusual changes (通常と異なる操作) that no second person saw, or that bypassed a register's procedure."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -28,7 +28,7 @@ from registry.records.sheets.kinds import KINDS
 
 _SHEETS = [kind.model for kind in KINDS.values()]
 _VERSIONS: list[type[TrackedModel]] = [ActivityVersion, PersonalFileVersion, *_SHEETS]
-# Actions, by how their codes begin.
+# Regular expressions that match action codes by their prefix.
 _ASKING = "submit_|request_(approval|renewal)"
 _PROCEDURE = "^((submit|approve|accept|register|decide|reject|report|schedule|unschedule)_|withdraw_proposal)"
 _EARLIER = IndexedChange.objects.filter(
@@ -37,7 +37,10 @@ _EARLIER = IndexedChange.objects.filter(
 
 
 def without_second_person(since: date, until: date) -> dict[str, list[IndexedChange]]:
-    """By kind, the newest first."""
+    """Return the period's changes that no second person saw in the system, as a dict by kind, newest first.
+
+    Examples are self-approvals and approvals given on paper.
+    """
     issues = Dispatch.history.filter(id=OuterRef("id"), history_id__lt=OuterRef("history_id"), status__in=IN_FORCE)
     issued = Q(status__in=IN_FORCE) & ~Exists(issues)
     asked_and_approved = Q(action__regex="^(approve|register)_", actor=_last_actor(_ASKING))
@@ -55,13 +58,16 @@ def without_second_person(since: date, until: date) -> dict[str, list[IndexedCha
         | _wrote(AccessChange, own_access),
         "決裁を経ない発出": _wrote(Dispatch, issued & ~Q(approval__in=[Approval.APPROVED, Approval.RECORDED])),
     }
-    # A step of a proposal or of a yearly renewal writes these too.
+    # Skip these models, because the step of a proposal or yearly renewal that writes them is listed itself.
     parts = [*(model._meta.label_lower for model in _SHEETS), "records.renewalline", "records.periodend"]
     return _by_kind(since, until, kinds, BY_PERSON & ~Q(register__in=parts))
 
 
 def without_procedure(since: date, until: date) -> dict[str, list[IndexedChange]]:
-    """By kind, the newest first. An import counts also when a command ran it."""
+    """Return the period's changes that bypassed the filing procedure, as a dict by kind, newest first.
+
+    These are imports, including those run by a command, and direct registrations or changes.
+    """
     in_force = Q(valid_from__isnull=False)
     overwritten = reduce(or_, (_wrote(model, in_force & Q(history_type="~")) for model in _VERSIONS))
     written = reduce(or_, (_wrote(model, in_force & ~_grants_abolition(model)) for model in _VERSIONS))
@@ -75,15 +81,19 @@ def without_procedure(since: date, until: date) -> dict[str, list[IndexedChange]
 
 
 def _wrote(model: type[TrackedWrites], condition: Q) -> Q:
-    """The changes whose history row meets `condition`."""
+    """Return a Q object for the indexed changes of `model` whose history row meets `condition`."""
     history = model.history  # type: ignore[attr-defined]
-    moment = OuterRef("written_at")  # as a range, or SQLite would search by it: an import's rows all have the same
+    # Compared as a range, or SQLite would search by the date, which all rows of an import share.
+    moment = OuterRef("written_at")
     rows = history.filter(condition, id=OuterRef("record"), history_date__range=(moment, moment))
     return Q(register=model._meta.label_lower) & Q(Exists(rows))
 
 
 def _head_filed(model: type[TrackedModel]) -> Q:
-    """A head's own draft that went straight to the office, as it does where filings need no approval."""
+    """Return a Q object for the changes in which a department head submitted their own draft straight to the office.
+
+    This happens where filings need no approval.
+    """
     day: Any = TruncDate(ExpressionWrapper(OuterRef("history_date"), DateTimeField()))
     writer = OuterRef("history_user_id")
     heads = Assignment.objects.as_of(day).filter(user=writer, role=Role.HEAD, department=OuterRef("department"))
@@ -92,7 +102,7 @@ def _head_filed(model: type[TrackedModel]) -> Q:
 
 
 def _grants_abolition(model: type[TrackedModel]) -> Q:
-    """For a history row: whether it was written with the registration of a department's request to end it."""
+    """Return a Q object for the history rows written while registering a department's request to abolish the entry."""
     requests = model.history.filter(replaces=OuterRef("id"), ends_on__isnull=False, action__startswith="register_")
     return Q(Exists(requests.filter(request_id=OuterRef("request_id"))))
 
@@ -102,7 +112,10 @@ def _last_actor(actions: str) -> Subquery:
 
 
 def _by_kind(since: date, until: date, kinds: Mapping[str, Q], among: Q) -> dict[str, list[IndexedChange]]:
-    """A change is listed under the first kind that it fits."""
+    """Return the period's indexed changes that match `among`, listing each under the first of `kinds` that it matches.
+
+    Each kind is limited to its newest `SHOWN` + 1 changes.
+    """
     rows = found({"since": since, "until": until}).filter(among).order_by("-written_at", "-sequence")
     listed: dict[str, list[IndexedChange]] = {}
     for kind, condition in kinds.items():

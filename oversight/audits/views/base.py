@@ -1,4 +1,4 @@
-"""What the pages of an audit share."""
+"""The queryset and base view that the audit pages share."""
 
 from django.db.models import Prefetch, QuerySet
 
@@ -9,14 +9,14 @@ LIST_PAGE = ("監査", "audit_list")
 
 
 def audits_with_parts() -> QuerySet[Audit]:
-    """The audits with `team` (who audits) and `found` (their 指摘事項)."""
+    """Return all audits with their auditors prefetched as `team` and their findings (指摘事項) as `found`."""
     team = Prefetch("auditors", Auditor.objects.in_use().select_related("department__parent"), to_attr="team")
     found = Prefetch("findings", AuditFinding.objects.standing().select_related("item"), to_attr="found")
     return Audit.objects.select_related("department__parent").prefetch_related(team, found)
 
 
 class AuditFormView(ServiceFormView):
-    """A form about one audit."""
+    """The base view for a form that acts on one audit."""
 
     queryset = audits_with_parts()
     list_page = LIST_PAGE

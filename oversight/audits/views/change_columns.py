@@ -1,4 +1,7 @@
-"""What 変更履歴 can be filtered, counted and exported in the order of; its files have other columns."""
+"""Defines the columns by which the change history list (変更履歴) can be filtered, counted and sorted for export.
+
+The exported files themselves have other columns.
+"""
 
 from django.db.models import Case, Value, When
 

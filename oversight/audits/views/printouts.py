@@ -1,4 +1,4 @@
-"""An audit's result and a finding's 改善報告 as PDFs. They print the data as it stands."""
+"""Prints an audit's result and a finding's improvement report (改善報告) as PDFs, from the current data."""
 
 from django.http import HttpResponse
 from django.template.loader import render_to_string
@@ -22,7 +22,7 @@ Table = tuple[str, list[tuple[str, bool]], list[list[str]]]  # heading, columns 
 
 @require_GET
 def print_audit(request: SignedInRequest, pk: int) -> HttpResponse:
-    """監査結果."""
+    """Return the audit's result (監査結果) as a PDF."""
     audit = rules.find(audits_with_parts(), request.user, "view_audit", pk=pk)
     require_visible_result(audit, request.user, "print_audit")
     rules.require(request.user, "print_audit", audit)
@@ -31,21 +31,22 @@ def print_audit(request: SignedInRequest, pk: int) -> HttpResponse:
 
 @require_GET
 def print_improvement(request: SignedInRequest, pk: int) -> HttpResponse:
-    """改善報告."""
+    """Return a finding's improvement report (改善報告) as a PDF."""
     row = rules.find(AuditFinding.objects.select_related("audit", "item"), request.user, "print_improvement", pk=pk)
     require_visible_result(row.audit, request.user, "print_improvement")
     return _printed(request, row, IMPROVEMENT, improvement_fragment(row))
 
 
 def result_fragment(audit: Audit) -> str:
-    """Return the 監査結果 as HTML."""
+    """Return the audit's result (監査結果) as HTML."""
     answers = {row.item_id: [row.get_reply_display(), _evidence(row)] for row in audit.answers.select_related("file")}
     for item in unsupported_items(audit):
         answers[item.pk][0] += "（指摘事項は取消し）"
     for answer in audit.answers.exclude(reply__in=["", Reply.UNMET]).filter(
         item__in=audit.findings.standing().values("item")
     ):
-        answers[answer.item_id][0] += "（指摘事項あり）"  # a draft, or a result that an earlier release settled
+        # happens only in a draft, or in a result finalized by an earlier release
+        answers[answer.item_id][0] += "（指摘事項あり）"
     items = [[str(item), *answers.get(item.pk, ["", ""])] for item in items_of(audit)]
     findings = [
         [str(row.item or ""), row.text, wareki_plain(row.due_on), _state_of(row)]
@@ -67,7 +68,7 @@ def _state_of(finding: AuditFinding) -> str:
 
 
 def improvement_fragment(row: AuditFinding) -> str:
-    """Return the 改善報告 as HTML."""
+    """Return the finding's improvement report (改善報告) as HTML."""
     facts = [
         ("監査項目", str(row.item or "")),
         ("改善の期限", wareki_plain(row.due_on)),
@@ -93,7 +94,7 @@ def _facts(audit: Audit) -> list[tuple[str, str]]:
 
 
 def _text(heading: str, text: str) -> Table:
-    """A row for each paragraph, because a row is not broken across pages."""
+    """Return `text` as a one-column table with a row per paragraph, because a row cannot break across pages."""
     return heading, [("内容", False)], [[line] for line in text.splitlines() if line.strip()]
 
 

@@ -1,4 +1,4 @@
-"""Who held which role on a day."""
+"""The list page that shows which users had which roles on a given day."""
 
 from nerima_core.common.inclusive_end_dates import last_day
 from nerima_core.history.periods import PeriodQuerySet

@@ -1,1 +1,4 @@
-"""How far each 課 is with each duty. The board, its lists, the draft report and the PDF read the same evidence."""
+"""The safeguards board, which shows each section's progress on each duty.
+
+The board, its lists, the draft report and the PDF all read their data from `evidence`.
+"""

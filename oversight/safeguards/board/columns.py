@@ -1,4 +1,4 @@
-"""Each duty's column of the board: a cell for every 課 and a total, in a fixed number of queries."""
+"""Builds each duty's column of the safeguards board: a cell per section and a total, in a fixed number of queries."""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
@@ -23,11 +23,11 @@ from registry.records.contracts.inspection_status import inspection_status
 
 
 class Cell(NamedTuple):
-    """One duty of one 課.
+    """One cell of the safeguards board: the status of one duty in one section.
 
-    listed      the list that it opens, and how many rows that has
-    is_offices  what is missing is for the office to do, so nobody is reminded of it
-    is_flagged  it was done, and what it found waits for the office
+    listed      the URL of the list that the cell opens, and its number of rows
+    is_offices  the department cannot act yet or the office must, so nobody is reminded
+    is_flagged  the duty is done, but the office has yet to review what was found
     """
 
     state: str
@@ -36,21 +36,24 @@ class Cell(NamedTuple):
     listed: Figure = Figure(0, "")
     is_offices: bool = False
     is_flagged: bool = False
-    due_on: date | None = None  # where it can differ from the plan's
+    due_on: date | None = None  # set where the deadline can differ from the plan's
 
     @property
     def is_owed(self) -> bool:
-        """By the department."""
+        """Whether the duty is open or overdue, and the department rather than the office must act."""
         return self.state in (OPEN, OVERDUE) and not self.is_offices
 
     @property
     def words(self) -> str:
-        """On one line."""
+        """The cell's text and note on one line."""
         return f"{self.text}（{self.note}）" if self.note else self.text
 
 
 class Total(NamedTuple):
-    """Of the whole ward; `due` is the sum of the other three. `rule` says when the duty is due."""
+    """One duty's totals for the whole municipality.
+
+    `due` is the sum of the other three figures. `rule` is a text that says when the duty is due.
+    """
 
     due: Figure
     done: Figure
@@ -65,7 +68,7 @@ Column = tuple[Cells, Total]
 
 
 def worst(states: Iterable[str]) -> str:
-    """Overdue before open before done."""
+    """Return the most urgent of the states: OVERDUE, then OPEN, then DONE, or NOT_APPLICABLE if none of them occurs."""
     found = set(states)
     return next((one for one in (OVERDUE, OPEN, DONE) if one in found), NOT_APPLICABLE)
 
@@ -77,7 +80,7 @@ def _total(counts: Mapping[str, int], url: str, unit: str, rule: str) -> Total:
 
 
 def _by_section(scope: Scope, duty: str, cells: Cells, rule: str) -> Column:
-    """The total counts 課, and opens the board itself."""
+    """Return the cells with a total that counts sections by state and links to the filtered board."""
     counts = Counter(cell.state for cell in cells.values())
     return cells, _total(counts, f"{reverse('safeguard_board')}?year={scope.year}&duty={duty}", "課", rule)
 
@@ -183,7 +186,7 @@ def _audit(scope: Scope) -> Column:
         text = last or ("対象外" if own.state == NOT_APPLICABLE else "未実施")
         cells[line.department] = Cell(own.state, text, note, listed, is_offices=True)
     rule = f"{schedule.rotation.years}年で全課を一巡" if schedule.rotation else "中期監査計画なし"
-    ward = found[WARD]  # of audits held, as the audits' own lists count them; a cell also waits for its findings
+    ward = found[WARD]  # The total counts audits held, as the audit lists do. A cell also needs the findings corrected.
     return cells, Total(ward.due, ward.audited, ward.waiting, ward.missed, "課", rule)
 
 

@@ -1,4 +1,4 @@
-"""Finds the deadlines that a year's plan does not state by itself."""
+"""Computes the deadlines that a year's safeguards plan does not state directly."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -9,7 +9,10 @@ from oversight.safeguards.models import SafeguardPlan
 
 
 def last_deadline(plan: SafeguardPlan) -> date:
-    """The logs of March are reviewed in April, and other duties may be due after the year's end too."""
+    """Return the latest deadline of the plan's enabled duties, and at least the last day of its fiscal year.
+
+    March's logs are reviewed in April, and other duties may also be due after the year ends.
+    """
     days: list[date | None] = [fiscal_year.last_day(plan.fiscal_year)]
     if plan.handlers:
         days.append(plan.handlers_due_on)
@@ -23,7 +26,10 @@ def last_deadline(plan: SafeguardPlan) -> date:
 
 
 def handlers_deadline(plan: SafeguardPlan, works: Iterable[Work]) -> date | None:
-    """A 事務 whose file is held only after the plan's deadline needs its handlers from that day."""
+    """Return the deadline for designating handlers for `works`, or None if the plan has no such deadline.
+
+    It is later than the plan's if every work (事務) without handlers begins holding its file only after that date.
+    """
     if plan.handlers_due_on is None:
         return None
     days = [work.held_from or date.min for work in works if not work.has_handlers]

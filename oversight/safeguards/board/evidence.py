@@ -1,4 +1,4 @@
-"""What is owed under each duty, a line each with its state. A duty that is switched off has none."""
+"""Lists the individual obligations under each safeguards duty, with their states. A disabled duty has none."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
@@ -29,12 +29,14 @@ _DAY = timedelta(days=1)
 
 
 def roster(scope: Scope) -> QuerySet[Designation]:
-    """The designations of the scope's departments on its day."""
+    """Return the designations in force in the scope's departments on the scope's day."""
     return Designation.objects.as_of(scope.day).filter(department__in=scope.departments).order_by()
 
 
 class Work(NamedTuple):
-    """A department's share in a 事務 with 特定個人情報ファイル, and whether anybody is designated for it."""
+    """A department's part in a work (事務) that uses My Number files (特定個人情報ファイル), and whether it has
+    handlers.
+    """
 
     department_id: int
     name: str
@@ -43,7 +45,10 @@ class Work(NamedTuple):
 
 
 def works(scope: Scope, *, lasting_on: date | None = None) -> list[Work]:
-    """After a split, handlers in any of the parts do."""
+    """Return the works (事務) with My Number files in the scope's departments, each with whether it has handlers.
+
+    After a department is split, a handler in any of its successors counts.
+    """
     shares = WorkDepartment.objects.standing().filter(department__in=scope.departments, work__is_removed=False)
     shares = shares.exclude(work__ended_on__lte=lasting_on or scope.day).exclude(work__held_from__gt=scope.day)
     handlers = Designation.objects.as_of(scope.day).filter(kind=DesignationKind.HANDLER).order_by()
@@ -64,7 +69,7 @@ def works(scope: Scope, *, lasting_on: date | None = None) -> list[Work]:
 
 
 class Trainee(NamedTuple):
-    """One person who must attend one course. Who is excused is `not_applicable`."""
+    """One person who must attend one course. An excused person has the state `not_applicable`."""
 
     department_id: int
     course: Course
@@ -77,7 +82,7 @@ class Trainee(NamedTuple):
 
     @property
     def result(self) -> str:
-        """In words."""
+        """The attendance as a label: excused, attended, attended late or not attended."""
         if self.state == NOT_APPLICABLE:
             return "免除"
         if self.attended_on:
@@ -86,12 +91,15 @@ class Trainee(NamedTuple):
 
 
 def courses(scope: Scope) -> list[Course]:
-    """Those of the year."""
+    """Return the courses of the scope's fiscal year, or [] if its plan does not track training."""
     return list(scope.plan.courses.filter(is_removed=False)) if scope.plan.training else []
 
 
 def trainees(scope: Scope, asked: Sequence[Course]) -> list[Trainee]:
-    """Somebody who serves two 課 is on the list of each."""
+    """Return a Trainee for each course in `asked` and each person on the scope's roster who must attend it.
+
+    A person who serves two sections is listed for each.
+    """
     people = list(roster(scope).order_by("department", "number").values_list("department", "number", "name", "kind"))
     rows = CourseAttendance.objects.standing().filter(course__in=asked, number__in=roster(scope).values("number"))
     columns = ("course", "number", "is_excused", "pk", "attended_on", "department")
@@ -108,7 +116,10 @@ def trainees(scope: Scope, asked: Sequence[Course]) -> list[Trainee]:
 
 
 def trainee_counts(scope: Scope, asked: Sequence[Course]) -> dict[int, Counter[str]]:
-    """The states of `trainees` by department, counted in the database."""
+    """Return a dict from department id to its counts of trainees by state, computed in the database.
+
+    Excused people are not counted.
+    """
     counted = {}
     for course in asked:
         rows = CourseAttendance.objects.standing().filter(course=course).values("number")
@@ -124,7 +135,7 @@ def trainee_counts(scope: Scope, asked: Sequence[Course]) -> dict[int, Counter[s
 
 
 class Check(NamedTuple):
-    """A self-check, with the number of its 否 once it is submitted."""
+    """A self-check with its state. `unmet` is its number of unmet (否) answers, or None until it is submitted."""
 
     department_id: int
     sheet: SelfCheck
@@ -133,7 +144,7 @@ class Check(NamedTuple):
 
 
 def checks(scope: Scope) -> list[Check]:
-    """Of the year; a merged 課 has those of both its predecessors."""
+    """Return the self-checks of the scope's year and departments. A merged section has those of both predecessors."""
     if not scope.plan.self_check:
         return []
     rows = scope.plan.sheets.filter(department__in=scope.departments).select_related("department__parent")
@@ -148,18 +159,21 @@ def checks(scope: Scope) -> list[Check]:
 
 
 def unmet_answers(year: int) -> QuerySet[SelfCheckAnswer]:
-    """Each 否 of a year's submitted sheets."""
+    """Return the unmet (否) answers of the fiscal year's submitted self-checks."""
     return SelfCheckAnswer.objects.unmet().filter(sheet__plan__fiscal_year=year)
 
 
 def unmet_counts(year: int, day: date) -> dict[int, int]:
-    """For the audits' rotation: by department, the 否 of that year and the one before."""
+    """Return a dict from department id to its number of unmet (否) answers in `year` and the year before.
+
+    Only self-checks submitted by `day` count. The audit rotation uses this as a risk factor.
+    """
     rows = (unmet_answers(year) | unmet_answers(year - 1)).filter(sheet__submitted_on__lte=day)
     return dict(rows.order_by().values_list("sheet__department").annotate(count=Count("pk")))
 
 
 class Period(NamedTuple):
-    """One cycle of one system, and the review that completes it."""
+    """One log review period of one system, with the review that completes it, if any."""
 
     department_id: int
     system: LoggedSystem
@@ -172,7 +186,7 @@ class Period(NamedTuple):
 
     @property
     def label(self) -> str:
-        """「10月分」, 「4～6月分」."""
+        """The period's months as a label, such as 「10月分」 or 「4～6月分」."""
         return (
             f"{self.first.month}～{self.last.month}月分"
             if self.first.month != self.last.month
@@ -181,24 +195,30 @@ class Period(NamedTuple):
 
     @property
     def days(self) -> str:
-        """「R8.4.1～R8.4.30」."""
+        """The period's date range as text, such as 「R8.4.1～R8.4.30」."""
         return f"{format_date(self.first, 'short')}～{format_date(self.last, 'short')}"
 
 
 def systems(scope: Scope) -> list[LoggedSystem]:
-    """Those in use on any day of the year so far."""
+    """Return the scope's logged systems that were in use on any day of the year so far.
+
+    Returns [] if the plan does not track log reviews.
+    """
     rows = LoggedSystem.objects.filter(department__in=scope.departments, valid_from__lte=scope.day)
     return list(rows.exclude(valid_to__lte=fiscal_year.first_day(scope.year))) if scope.plan.log_review else []
 
 
 def reviews(year: int) -> LogReviewQuerySet:
-    """Those whose period touches the year."""
+    """Return the uncancelled log reviews whose period overlaps the fiscal year."""
     first, last = fiscal_year.first_day(year), fiscal_year.last_day(year)
     return LogReview.objects.standing().filter(last_day__gte=first, first_day__lte=last)
 
 
 def periods(scope: Scope, asked: Sequence[LoggedSystem]) -> list[Period]:
-    """The cycles that are over, or else the first. One is done when reviews cover each of its days."""
+    """Return the ended log review periods of each system in `asked`, or its first period if none has ended.
+
+    A period is done when reviews cover all its days.
+    """
     rows = reviews(scope.year).filter(system__department__in=scope.departments).order_by("first_day", "pk")
     done = defaultdict(list)
     for key, *stored in rows.values_list("system", "first_day", "last_day", "pk", "reviewed_on") if asked else ():
@@ -214,7 +234,10 @@ def periods(scope: Scope, asked: Sequence[LoggedSystem]) -> list[Period]:
 
 
 def _cycles(system: LoggedSystem, scope: Scope) -> Iterator[tuple[date, date, date]]:
-    """First day, last day and deadline, within the system's use and from the day on which the duty began."""
+    """Yield (first day, last day, deadline) for each of the system's log review periods in the scope's year.
+
+    Periods are clipped to the days when the system was in use and the duty applied.
+    """
     begins = max(system.valid_from, scope.plan.logs_from or date.min)
     for month in range(3, 15, system.months) if system.months else ():
         start, after = (date(scope.year + one // 12, one % 12 + 1, 1) for one in (month, month + system.months))
@@ -233,6 +256,6 @@ def _covering(done: Sequence[Sequence], first: date, last: date) -> tuple[int | 
 
 
 def attended_between(first: date, last: date) -> QuerySet:
-    """The attendances of those days, both included."""
+    """Return the course attendance records from `first` to `last` inclusive, without excused or cancelled ones."""
     rows = CourseAttendance.objects.standing().filter(course__in=Course.objects.standing(), is_excused=False)
     return rows.filter(attended_on__range=(first, last))

@@ -1,4 +1,7 @@
-"""The 指定書 of each 課, and the year's evidence for an inspector, as PDFs. They print the data as it stands."""
+"""Prints each section's designation letter (指定書) and the year's safeguards evidence for an inspector as PDFs.
+
+Both are printed from the current data.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -38,7 +41,7 @@ from registry.records.models.supervision import CHECK_RESULTS, REPORT, UNMET
 from registry.records.partners.periods import company_periods, period_of_fact
 
 _DESIGNATION = "事務取扱担当者指定書"
-_NAMES_A_ROW = 40  # a row of a table is not broken across pages
+_NAMES_A_ROW = 40  # limits the row's height, because a table row cannot break across pages
 
 
 def _fragment(title: str, facts: Iterable[tuple[str, str]], tables: Iterable[Table], lead: str = "") -> str:
@@ -54,13 +57,16 @@ def _holders(rows: Iterable[Designation], kind: str) -> str:
 
 
 def posts(scope: Scope) -> list[tuple[str, str]]:
-    """The two posts of the whole municipality, each by its title with who holds it."""
+    """Return (title, holders' names) for each of the two municipality-wide posts."""
     rows = list(Designation.objects.as_of(scope.day).filter(kind__in=WARD_POSTS))
     return [(scope.plan.title_of(kind), _holders(rows, kind) or "（未登録）") for kind in WARD_POSTS]
 
 
 def manager(section: Department, rows: Iterable[Designation]) -> str:
-    """Its 保護責任者 among its designations, else the title of its head."""
+    """Return the names of the protection managers (保護責任者) in `rows`.
+
+    If there is none, return a "not registered" note with the title of the section's head.
+    """
     return _holders(rows, DesignationKind.MANAGER) or f"（未登録。課の責任者：{section.head_title or '職名なし'}）"
 
 
@@ -69,12 +75,14 @@ def _rosters(scope: Scope) -> dict[Department, list[Designation]]:
 
 
 def designations_pdf(scope: Scope, allow_missing: bool) -> bytes:
-    """Print `designation_fragments`."""
+    """Return a PDF of the handler designation letters (指定書) of the scope's sections."""
     return pdf.render(output.checked(designation_fragments(scope), allow_missing=allow_missing), title=_DESIGNATION)
 
 
 def designation_fragments(scope: Scope) -> list[str]:
-    """Return a 指定書 for each 課 with handlers, or an empty one where none has any."""
+    """Return the HTML of a designation letter (指定書) for each section with handlers, or one empty letter if none has
+    any.
+    """
     fragments = []
     rosters = _rosters(scope)
     staffed = [one for one, rows in rosters.items() if any(row.kind == DesignationKind.HANDLER for row in rows)]
@@ -92,7 +100,7 @@ def designation_fragments(scope: Scope) -> list[str]:
 
 
 def evidence_pdf(board: Board, scope: Scope, allow_missing: bool) -> bytes:
-    """Print `evidence_fragment`."""
+    """Return a PDF of the year's safeguards evidence for the scope's sections."""
     fragments = output.checked([evidence_fragment(board, scope)], allow_missing=allow_missing)
     return pdf.render(fragments, title=_evidence_title(scope))
 
@@ -102,7 +110,10 @@ def _evidence_title(scope: Scope) -> str:
 
 
 def evidence_fragment(board: Board, scope: Scope) -> str:
-    """Return the evidence of the 課 of `scope`, with the draft's answers only where these are all."""
+    """Return the HTML of the year's safeguards evidence for the scope's sections.
+
+    The draft report's answers are included only if the scope covers all sections.
+    """
     rows = [row for row in board.rows if row.department in scope.lines]
     is_whole, duties = len(rows) == len(board.rows), [duty for duty in Duty if duty in board.totals]
     answers = ([one.question, one.answer, "、".join(map(str, one.facts)), one.note] for one in draft(board) * is_whole)
@@ -134,7 +145,7 @@ def _cell(cell: Any) -> str:
 
 
 def _in_groups(people: Iterable[tuple[tuple[str, ...], str]]) -> Iterator[list[str]]:
-    """The names of each key on one row, since a ward has thousands."""
+    """Yield table rows that list the names sharing a key together, because a municipality has thousands of staff."""
     groups = defaultdict(list)
     for key, name in people:
         groups[key].append(name)
@@ -164,7 +175,7 @@ def _roster(scope: Scope) -> Iterator[Table]:
 
 
 def _ended(scope: Scope) -> QuerySet[Designation]:
-    """Within the year so far, and not merely carried over by a reorganisation."""
+    """Return the scope's designations that have ended so far this year, except those continued by a reorganization."""
     rows = Designation.objects.standing()
     within = rows.filter(valid_to__gt=fiscal_year.first_day(scope.year), valid_to__lte=scope.day)
     carried = rows.exclude(continues=None).values("continues")

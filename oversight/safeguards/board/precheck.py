@@ -1,4 +1,4 @@
-"""What the audit's 事前点検 reads of a department's self-checks and log reviews in the year before its day."""
+"""Supplies the audit's pre-check (事前点検) with a department's self-checks and log reviews of the preceding year."""
 
 from collections.abc import Iterator
 

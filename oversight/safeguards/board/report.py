@@ -1,6 +1,7 @@
-"""The draft of the 定期報告 (番号法第29条の3第2項). An answer follows from its figures, or is left to the office.
+"""Drafts the periodic report (定期報告) to the Commission under 番号法第29条の3第2項.
 
-No source holds the Commission's form, so the questions are subjects that it is known to ask about.
+Each answer is derived from the figures, or left for the office to fill in. The Commission's form was not available, so
+the questions are subjects that it is known to ask about.
 """
 
 from collections.abc import Iterator, Sequence
@@ -34,7 +35,7 @@ _QUESTIONS = {
 
 
 class Fact(NamedTuple):
-    """A figure behind an answer."""
+    """A labelled count that supports an answer in the draft periodic report."""
 
     label: str
     figure: Figure
@@ -45,7 +46,10 @@ class Fact(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """`note` says why it is UNKNOWN, or what its figures leave open."""
+    """One question of the draft periodic report, with its answer and supporting figures.
+
+    `note` says why the answer is UNKNOWN, or what the figures do not show.
+    """
 
     question: str
     answer: str
@@ -54,7 +58,7 @@ class Answer(NamedTuple):
 
 
 def draft(board: Board) -> list[Answer]:
-    """As of the board's day."""
+    """Return the draft answers for the periodic report (定期報告), as of the board's day."""
     unrecorded = "このシステムには記録がありません。"
     return [
         Answer("取扱規程の整備と見直し", UNKNOWN, note=unrecorded),
@@ -66,7 +70,10 @@ def draft(board: Board) -> list[Answer]:
 
 
 def trainings_held(year: int) -> Figure | None:
-    """Those recorded with totals alone; None while the ward has recorded no training in either way."""
+    """Return the number of the year's trainings that were recorded with totals only, with a link to their list.
+
+    Returns None if the municipality had recorded no training by the year's end, either as totals or by person.
+    """
     last = fiscal_year.last_day(year)
     count = Training.objects.held_between(fiscal_year.first_day(year), last).count()
     is_known = count or Training.objects.as_of(last).exists() or evidence.attended_between(date.min, last).exists()

@@ -1,4 +1,4 @@
-"""The board: every 課 by every duty."""
+"""Builds the safeguards board, which has a row for each section and a cell for each duty."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ _OFF = Cell(NOT_APPLICABLE, "未開始")
 
 @dataclass(frozen=True)
 class BoardRow:
-    """One 課. `url` is its own page."""
+    """One section's row on the safeguards board. `url` is the section's own page."""
 
     department: Department
     cells: Mapping[str, Cell]
@@ -30,28 +30,31 @@ class BoardRow:
 
     @cached_property
     def state(self) -> str:
-        """The worst of its cells; not 完了 while what was found waits for the office."""
+        """The most urgent state among the row's cells. A cell that awaits the office's review counts as open."""
         return worst(OPEN if cell.is_flagged else cell.state for cell in self.cells.values())
 
     @cached_property
     def owed(self) -> dict[str, Cell]:
-        """What the department itself has still to do."""
+        """The cells, by duty, on which the department itself still has to act."""
         return {duty: cell for duty, cell in self.cells.items() if cell.is_owed}
 
     @cached_property
     def is_behind(self) -> bool:
-        """Whether any of that is overdue."""
+        """Whether any duty on which the department itself has to act is overdue."""
         return any(cell.state == OVERDUE for cell in self.owed.values())
 
     @property
     def owed_words(self) -> str:
-        """「研修：受講 18/20（未受講 2人）／自己点検：未提出（3日超過）」."""
+        """The department's outstanding duties as one line of text.
+
+        For example 「研修：受講 18/20（未受講 2人）／自己点検：未提出（3日超過）」.
+        """
         return "／".join(f"{Duty(duty).label}：{cell.words}" for duty, cell in self.owed.items())
 
 
 @dataclass(frozen=True)
 class Board:
-    """Its rows, those furthest behind first; and the total of each duty that is switched on."""
+    """The safeguards board of one fiscal year: its rows, furthest behind first, and the totals of each enabled duty."""
 
     scope: Scope
     rows: list[BoardRow]
@@ -63,12 +66,12 @@ _BOARDS: ResultCache[Board] = ResultCache()
 
 
 def board_of(year: int, today: date) -> Board:
-    """Kept until a table that it reads changes; not to be modified."""
+    """Return the year's safeguards board, cached until a table that it reads changes. Callers must not modify it."""
     return _BOARDS.get((year, today, codes_off()), lambda: read_board(year, today))
 
 
 def read_board(year: int, today: date) -> Board:
-    """From the database."""
+    """Build the year's safeguards board from the database, without using the cache."""
     scope = Scope(year, today)
     columns = {duty: read(scope) for duty, read in COLUMNS.items() if getattr(scope.plan, duty) and is_on(duty)}
     reminders = SafeguardReminder.objects.filter(plan__fiscal_year=year).order_by()

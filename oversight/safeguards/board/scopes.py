@@ -1,4 +1,4 @@
-"""The 課 of a fiscal year, each with its predecessors, whose rows count as its own."""
+"""Selects the sections of a fiscal year, each with its predecessors, whose rows count as its own."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
@@ -17,11 +17,14 @@ from oversight.safeguards.models import SafeguardPlan
 
 
 class Scope:
-    """Three queries. Who and what is counted is read on `day`; whether it is late, on `today`.
+    """The fiscal year, plan and sections that a safeguards query covers. Runs three queries.
 
-    only         the 課 to look at; None for all
-    lines        by 課, the keys of it and its predecessors
-    departments  all of these together
+    People and things are counted as of `day`, the day of that year nearest to `today`. Lateness is judged as of
+    `today`.
+
+    only         the ids of the sections to include; None for all
+    lines        a dict from each section to the ids of itself and its predecessors
+    departments  all of those ids together
     """
 
     def __init__(
@@ -49,17 +52,17 @@ class Scope:
 
     @property
     def late_note(self) -> str:
-        """Say of a past year that its figures include what was done after its last day."""
+        """A note that a past year's figures include work done after the year ended, or "" for the current year."""
         if self.day >= self.today:
             return ""
         return "課と名簿は年度末のものです。この年度分の点検、受講および改善は、年度の終了後に行ったものを含みます。"
 
     def state(self, is_done: bool, due_on: date | None) -> str:
-        """Of something that is owed."""
+        """Return DONE, OVERDUE or OPEN for an obligation, as of today."""
         return DONE if is_done else OVERDUE if due_on and due_on < self.today else OPEN
 
     def grouped(self, rows: Iterable[Any]) -> dict[Department, list[Any]]:
-        """By 課, its rows and those of its predecessors."""
+        """Return a dict from each section to the `rows` that belong to it or to its predecessors."""
         stored = defaultdict(list)
         for row in rows:
             stored[row.department_id].append(row)
@@ -69,12 +72,12 @@ class Scope:
         return f"{reverse(page)}?year={self.year}&section={section.pk}"
 
     def name_of(self, department: int) -> str:
-        """Who does that department's work on the day."""
+        """Return the full name of the department, or the names of its successors if it has ended by the scope's day."""
         return "、".join(self.lineage.departments[pk].full_name for pk in self.lineage.heirs(department))
 
 
 def within_reach(actor: Actor, action: str) -> set[int] | None:
-    """The departments on which `actor` has `action`; None for all."""
+    """Return the ids of the departments on which `actor` may perform `action`, or None for all departments."""
     if not isinstance(actor, User) or rules.may_on_all(actor, action):
         return None
     return actor.departments_of(rules.charges(actor, action))

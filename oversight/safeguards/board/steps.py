@@ -1,4 +1,4 @@
-"""A department's own steps in a year, and what the registers know beside each item of its self-check."""
+"""Lists a department's safeguards steps for a year, and the register facts shown beside each self-check item."""
 
 from collections.abc import Iterable, Iterator
 from datetime import date
@@ -21,7 +21,10 @@ _FAULTS_SHOWN = 3
 
 
 def steps_of(row: BoardRow, scope: Scope, user: User) -> list[Step]:
-    """`scope` is that of the row's 課 alone. Of the duties that are switched on."""
+    """Return the section's steps: one for each enabled duty, and one for its self-check remedies if it has any.
+
+    `scope` must cover only the section of `row`.
+    """
     query, may_write = f"?year={scope.year}&section={row.department.pk}", not scope.plan.closed_on
     may_write = may_write and rules.may_on(user, "designate_staff", row.department)
     waiting = [one for one in evidence.periods(scope, evidence.systems(scope)) if one.state != DONE]
@@ -63,12 +66,15 @@ def _check_button(scope: Scope, user: User) -> Button | None:
 
 
 def review_url(period: evidence.Period) -> str:
-    """The form of a review, with the period filled in."""
+    """Return the URL of the form for recording a log review, with the period prefilled."""
     return f"{reverse('record_log_review', args=[period.system.pk])}?first={period.first}&last={period.last}"
 
 
 def known_facts(sheet: SelfCheck, registers: Iterable[str], user: User, today: date) -> dict[str, list[StepLink]]:
-    """By an item's `register`: the board's cell, or what the audit's precheck finds. A link may have no URL."""
+    """Return the facts to show beside self-check items, as a dict from an item's `register` to links.
+
+    A fact is the board's cell or a result of the audit's pre-check. A link's URL may be empty.
+    """
     board, asked = board_of(sheet.plan.fiscal_year, today), set(registers)
     rows = [row for row in board.rows if sheet.department_id in board.scope.lines[row.department]]
     found = {

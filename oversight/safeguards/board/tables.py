@@ -1,4 +1,4 @@
-"""A table of the year's evidence, and those that higher apps add to it."""
+"""Defines a table of the safeguards evidence PDF, and lets other apps register more tables for it."""
 
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any, NamedTuple
@@ -8,7 +8,7 @@ from oversight.safeguards.board.scopes import Scope
 
 
 class Table(NamedTuple):
-    """A heading that ends in * makes a narrow column."""
+    """One table of the safeguards evidence PDF. A heading that ends in * makes a narrow column."""
 
     title: str
     headings: Sequence[str]
@@ -20,11 +20,11 @@ FURTHER: list[Source] = []
 
 
 def register(source: Source) -> None:
-    """Its tables follow those of the duties; called in `AppConfig.ready`."""
+    """Register a function whose tables follow the duties' tables in the evidence PDF. Call it in `AppConfig.ready`."""
     if source not in FURTHER:
         FURTHER.append(source)
 
 
 def day_cell(day: Any) -> str:
-    """Empty for none."""
+    """Format a date in the short style for a table cell, or return "" for None."""
     return format_date(day, "short") if day else ""

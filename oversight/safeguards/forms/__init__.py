@@ -1,1 +1,1 @@
-"""The forms of the safeguards."""
+"""Forms for the safeguards pages."""

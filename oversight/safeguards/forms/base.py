@@ -1,4 +1,4 @@
-"""Forms whose fields are those of a model, and the field that reads a table."""
+"""Base forms for the safeguards pages, and a file field that reads a roster."""
 
 from functools import partial
 from typing import Any
@@ -14,7 +14,7 @@ from oversight.safeguards.imports import ROSTER, Lines, read_lines
 
 
 class RowForm(TwoColumnForm):
-    """The fields `VALUES` of `model`."""
+    """A form whose fields are generated from the fields of `model` that `VALUES` names."""
 
     model: Any
 
@@ -26,19 +26,19 @@ class RowForm(TwoColumnForm):
 
     @classmethod
     def of(cls, row: Any) -> dict[str, Any]:
-        """What the fields hold at first; their defaults for a row of another table."""
+        """Return the form's initial values from `row`, or {} if it is not an instance of the form's model."""
         return {name: getattr(row, name) for name in (*cls.VALUES, "lock")} if isinstance(row, cls.model) else {}
 
 
 class TableField(forms.FileField):
-    """A roster as a CSV or a workbook; cleans to its `Lines`, or None."""
+    """A file field for a roster in CSV or Excel format. It cleans to `Lines`, or to None if no file was sent."""
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
         self.widget.attrs |= {"accept": ",".join(ACCEPTED), "data-limit": limits.MAX_BYTES}
 
     def clean(self, data: Any, initial: Any = None) -> Lines | None:
-        """ValidationError with the reader's own words."""
+        """Parse the uploaded roster, or return None if there is none. Raises ValidationError if it cannot be read."""
         if not (sent := super().clean(data, initial)):
             return None
         try:
@@ -49,7 +49,7 @@ class TableField(forms.FileField):
 
 
 class CancelForm(ReasonForm):
-    """取消し of one row, or of the whole table that it came with."""
+    """The form for cancelling one row, or optionally all rows that were entered together with it."""
 
     def __init__(self, *args: Any, together: int, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

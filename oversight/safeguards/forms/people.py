@@ -1,4 +1,4 @@
-"""The roster and the courses."""
+"""Forms for the roster of designated staff, training courses and attendance."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -31,7 +31,7 @@ _PERSON = (Column("number", "職員番号"), Column("name", "氏名", needed=Tru
 
 
 class DesignateForm(TwoColumnForm):
-    """名簿への登録: typed or pasted rows, or a file."""
+    """The form for adding people to the roster (名簿への登録), from entered or pasted rows or from a file."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), required=False)
     kind = forms.ChoiceField(label="区分", choices=DesignationKind.choices)
@@ -49,7 +49,8 @@ class DesignateForm(TwoColumnForm):
         help_text="CSVまたはExcel。見出しは、職員番号、氏名、職名です。"
         "所管課、区分、事務、指定日、解除日（この日から解除）の列があれば、その値を優先します。",
     )
-    table = forms.CharField(widget=forms.HiddenInput, required=False, max_length=MAX_BYTES)  # that was previewed
+    # the signed rows of the previewed file
+    table = forms.CharField(widget=forms.HiddenInput, required=False, max_length=MAX_BYTES)
     optional_notes = {"work": "事務取扱担当者は必須", "people": "入力またはファイル", "file": "入力またはファイル"}
 
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
@@ -70,7 +71,10 @@ class DesignateForm(TwoColumnForm):
         fields["work"].choices = [("", "一覧にない事務・指定しない"), *((name, name) for name in names)]
 
     def clean(self) -> dict[str, Any]:
-        """One source of people, and one name of the 事務."""
+        """Require exactly one source of people (rows or a file), and at most one name for the work (事務).
+
+        The rows of a previewed file are restored from the hidden field.
+        """
         given = super().clean() or {}
         if given.get("table") and not (given.get("file") or given.get("people")):
             with suppress(signing.BadSignature):
@@ -83,7 +87,10 @@ class DesignateForm(TwoColumnForm):
         return given
 
     def ask_about_names(self) -> bool:
-        """Add a box for each doubtful number and each doubtful new name; say whether one is unticked."""
+        """Add a confirmation checkbox for each suspicious staff number and each suspicious new name in the file.
+
+        Returns whether any of them is still unchecked.
+        """
         rows = self.cleaned_data["file"].rows if self.cleaned_data["file"] else ()
         names = ((line.cells.get("name", ""), line.place) for line in rows)
         asked = {name: f"{place}：{words}" for name, place in names if (words := doubt(name, ValueKind.PERSON))}
@@ -98,13 +105,15 @@ class DesignateForm(TwoColumnForm):
         return bool(choices) and not set(dict(choices)) <= set(self["confirmed_names"].value())
 
     def keep_table(self) -> None:
-        """A browser does not send a file again, so the preview carries its rows."""
+        """Store the file's signed rows in a hidden field, because a browser does not resend the file
+        after the preview.
+        """
         table = self.cleaned_data["file"]
         self.data = data = self.data.copy()  # type: ignore[attr-defined]
         data["table"] = signing.dumps([table.rows, table.notes], salt=_SALT, compress=True)
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
+        """Return the keyword arguments for `designate_staff`: the rows and their default values."""
         given = self.cleaned_data
         typed = [RosterLine(f"{at}行目", cells) for at, cells in enumerate(given["people"], start=1)]
         defaults = {name: given[name] for name in ("department", "kind", "valid_from")}
@@ -113,7 +122,7 @@ class DesignateForm(TwoColumnForm):
 
 
 class DesignationForm(LastDayForm, RowForm, TwoColumnLockForm):
-    """指定の編集・解除."""
+    """The form for editing or ending a designation (指定)."""
 
     model, VALUES = Designation, roster.FIELDS
 
@@ -123,17 +132,20 @@ class DesignationForm(LastDayForm, RowForm, TwoColumnLockForm):
 
 
 class CourseForm(RowForm):
-    """研修の計画."""
+    """The form for planning a training course."""
 
     model, VALUES = Course, courses.FIELDS
 
 
 class EditCourseForm(CourseForm, TwoColumnLockForm):
-    """A stored one."""
+    """The form for editing an existing training course, with optimistic locking."""
 
 
 class ImportAttendanceForm(UploadForm):
-    """受講記録の取込み. The review asks about another course's title."""
+    """The form for uploading a course's attendance list.
+
+    If the list names another course, the import's review page asks the user about it.
+    """
 
     attended_on = date_field("受講した日", required=False, side=DateDirection.PAST)
     optional_notes = {"attended_on": "一覧に日付がない場合"}
@@ -144,7 +156,7 @@ class ImportAttendanceForm(UploadForm):
 
 
 class TickAttendanceForm(StepForm):
-    """受講の登録: a group of boxes for each course that has absentees."""
+    """The form for recording attendance, with a group of checkboxes for each course that has absentees."""
 
     attended_on = date_field("受講した日", initial=timezone.localdate, side=DateDirection.PAST)
     is_excused = forms.BooleanField(label="受講ではなく、免除として登録する（休職中など）", required=False)
@@ -153,7 +165,7 @@ class TickAttendanceForm(StepForm):
         super().__init__(*args, **kwargs)
         self.courses, boxes = {}, {}
         for course in dict.fromkeys(one.course for one in trainees):
-            # A form that is sent may tick somebody whom another has entered meanwhile.
+            # A submitted form may select a person whom another user has recorded meanwhile, so keep that choice valid.
             own = [one for one in trainees if one.course == course]
             people = {one.number: f"{one.name}（{one.number}）" for one in own if not one.attendance}
             if self.is_bound:
@@ -167,21 +179,26 @@ class TickAttendanceForm(StepForm):
         self.fields = {**boxes, **self.fields}
 
     def clean(self) -> dict[str, Any]:
-        """Somebody is ticked."""
+        """Require at least one person to be selected."""
         given = super().clean() or {}
         if not any(given.get(name) or name in self.errors for name in self.courses):
             self.add_error(None, "受講した職員を、1人以上選択してください。")
         return given
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
+        """Return the keyword arguments for `record_attendance`, with the selected staff numbers by
+        course as `ticks`.
+        """
         given = dict(self.cleaned_data)
         ticks = {course: numbers for name, course in self.courses.items() if (numbers := given.pop(name))}
         return {"ticks": ticks} | given
 
 
 def _doubtful_numbers(lines: Sequence[RosterLine]) -> list[tuple[str, str]]:
-    """Lost zeros raise no doubt here, because the roster compares numbers without them."""
+    """Return (staff number, warning) for each number whose format is suspicious.
+
+    Missing leading zeros cause no warning, because the roster ignores them when it compares numbers.
+    """
     doubts = {}
     for line in lines:
         number = line.cells.get("number", "")

@@ -1,4 +1,4 @@
-"""The year's plan, its reminders, and a log review."""
+"""Forms for a year's safeguards plan, its reminders and log reviews."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -15,7 +15,7 @@ from oversight.safeguards.services import logs, plans
 
 
 class PlanForm(RowForm, TwoColumnLockForm):
-    """計画と期限."""
+    """The form for choosing a fiscal year's safeguards duties and their deadlines (計画と期限)."""
 
     model, VALUES = SafeguardPlan, plans.FIELDS
     optional_notes = dict.fromkeys(("handlers_due_on", "self_check_due_on", "logs_from"), "開始する場合は必須")
@@ -23,15 +23,18 @@ class PlanForm(RowForm, TwoColumnLockForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         for name in filter(lambda name: not features.is_on(name), plans.FIELDS):
-            self.fields[name].disabled = True  # it keeps its value, and is not shown
+            self.fields[name].disabled = True  # the field keeps its value and is not shown
 
     def lines(self) -> list[list[forms.BoundField]]:
-        """Each duty with its days."""
+        """Return the bound fields grouped into display rows, each duty with its dates.
+
+        Disabled features are omitted.
+        """
         return [[self[name] for name in line if features.is_on(name)] for line in plans.FIELD_GROUPS]
 
 
 class RemindForm(StepForm):
-    """督促: those that are overdue are ticked."""
+    """The form for sending reminders (督促) to sections. The overdue sections are preselected."""
 
     departments = forms.TypedMultipleChoiceField(
         label="督促する課と内容", coerce=int, widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})
@@ -46,14 +49,14 @@ class RemindForm(StepForm):
 
 
 class ReviewForm(RowForm):
-    """ログの点検の記録."""
+    """The base form for a log review (ログの点検の記録)."""
 
     model, VALUES = LogReview, logs.FIELDS
     optional_notes = {"anomalies": "異常があった場合", "action_taken": "異常があった場合は必須"}
 
 
 class RecordReviewForm(ReviewForm):
-    """A new one."""
+    """The form for recording a new log review, which asks explicitly whether there was an anomaly."""
 
     has_anomalies = yes_or_no("点検の結果", yes="異常あり", no="異常なし")
     optional_notes = ReviewForm.optional_notes | {"anomalies": "異常があった場合は必須"}
@@ -65,7 +68,9 @@ class RecordReviewForm(ReviewForm):
         self.order_fields(names)
 
     def clean(self) -> None:
-        """An empty 異常の内容 is stored as 異常なし, so it must agree with the answer."""
+        """Check that the anomaly description agrees with the yes/no answer, because an empty one is stored as "no
+        anomaly".
+        """
         super().clean()
         has_anomalies = self.cleaned_data.pop("has_anomalies", None)
         anomalies = self.cleaned_data.get("anomalies")
@@ -80,4 +85,4 @@ class RecordReviewForm(ReviewForm):
 
 
 class EditReviewForm(ReviewForm, TwoColumnLockForm):
-    """A stored one."""
+    """The form for editing an existing log review, with optimistic locking."""

@@ -1,4 +1,4 @@
-"""The answers of a self-check, and the report of a remedy."""
+"""Forms for answering a self-check and for reporting a remedy."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -16,7 +16,10 @@ from oversight.safeguards.services.self_checks import PROOF, ItemAnswer
 
 
 class AnswerForm(OptimisticLockForm):
-    """Three fields an item. Until the first save they hold the adopted answers, `earlier` by the items' keys."""
+    """The form for answering a self-check, with a reply, a remedial measure and a due date for each item.
+
+    Until the first save, the fields are prefilled from `earlier`: last year's answers by item id.
+    """
 
     def __init__(
         self, *args: Any, answers: Sequence[SelfCheckAnswer], earlier: Mapping[int, SelfCheckAnswer], **kwargs: Any
@@ -32,7 +35,7 @@ class AnswerForm(OptimisticLockForm):
             self.fields[f"due_{key}"] = date_field(
                 f"項目{place}の改善の期限", required=False, side=DateDirection.FUTURE
             )
-            # A 否 that was remedied since is asked afresh.
+            # Do not prefill last year's unmet (否) answer if it has been remedied since.
             if row.pk or first.status != FindingStatus.DONE:
                 self.initial = dict(self.initial) | {
                     f"reply_{key}": first.reply,
@@ -43,18 +46,21 @@ class AnswerForm(OptimisticLockForm):
         self.needed = frozenset(f"reply_{key}" for key in self.keys)
 
     def fields_of(self, key: int) -> list[forms.BoundField]:
-        """Reply, measure and day."""
+        """Return the bound reply, measure and due date fields of the item with the id `key`."""
         return [self[f"{name}_{key}"] for name in ("reply", "measure", "due")]
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments; only a 否 keeps its measure."""
+        """Return the keyword arguments for `answer_self_check`.
+
+        Only an unmet (否) answer keeps its measure and due date.
+        """
         said = {key: ItemAnswer(*(self.cleaned_data[field.name] for field in self.fields_of(key))) for key in self.keys}
         answers = {key: one if one.reply == CheckReply.UNMET else ItemAnswer(one.reply) for key, one in said.items()}
         return {"answers": answers, "lock": self.cleaned_data["lock"]}
 
 
 class RemedyForm(OptimisticLockForm):
-    """改善の報告."""
+    """The form for reporting the remedy of an unmet self-check item (改善の報告)."""
 
     improvement = textarea_field("改善の内容")
     improved_on = date_field("改善した日", initial=timezone.localdate, side=DateDirection.PAST)
@@ -65,5 +71,5 @@ class RemedyForm(OptimisticLockForm):
 
     @classmethod
     def of(cls, row: Model) -> dict[str, Any]:
-        """What was reported before."""
+        """Return the initial values: the previously reported remedy and the lock counter."""
         return {name: getattr(row, name) for name in ("improvement", "lock")}

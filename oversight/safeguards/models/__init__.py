@@ -1,4 +1,4 @@
-"""安全管理措置: the year's plan, the roster, courses, self-checks and log reviews."""
+"""Models for safeguards (安全管理措置): the year's plan, the roster, courses, self-checks and log reviews."""
 
 from oversight.safeguards.models.courses import Course, CourseAttendance
 from oversight.safeguards.models.logs import LoggedSystem, LogReview

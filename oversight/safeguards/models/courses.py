@@ -1,4 +1,7 @@
-"""Training by person (研修の計画と受講). `audits.Training` keeps the totals of single events."""
+"""Models for training courses and each person's attendance.
+
+`audits.Training` stores only the totals of single events.
+"""
 
 from typing import ClassVar
 
@@ -19,7 +22,10 @@ _AUDIENCES = [*DesignationKind.choices[:3], (EVERYBODY, "名簿の全員")]
 
 
 class Course(CountedSaves, TrackedModel):
-    """研修の計画. Who must attend is read from the roster, so it follows every move."""
+    """A planned training course (研修の計画).
+
+    Who must attend is derived from the roster, so it reflects staff moves.
+    """
 
     plan = models.ForeignKey(SafeguardPlan, models.PROTECT, related_name="courses", verbose_name="計画")
     title = models.CharField("研修の名称", max_length=100)
@@ -47,21 +53,24 @@ class Course(CountedSaves, TrackedModel):
         return self.title
 
     def get_absolute_url(self) -> str:
-        """The year's courses and their trainees."""
+        """Return the URL of the list of the year's courses and trainees."""
         return f"{reverse('trainee_list')}?year={self.plan.fiscal_year}"
 
     def is_for(self, kind: str) -> bool:
-        """Whether who is designated so must attend."""
+        """Return whether people with this kind of designation must attend the course."""
         return self.audience in (EVERYBODY, kind)
 
     @property
     def asked(self) -> Q:
-        """The same as a condition on designations."""
+        """A Q object that filters Designation to the people who must attend the course."""
         return ~Q(number="") if self.audience == EVERYBODY else Q(kind=self.audience)
 
 
 class CourseAttendance(DepartmentScoped, TrackedModel):
-    """受講記録. It goes by staff number, so it still counts after a move; why somebody is excused is not kept."""
+    """One person's attendance at a course, or exemption from it (受講記録).
+
+    It is keyed by staff number, so it still counts after a staff move. The reason for an exemption is not stored.
+    """
 
     course = models.ForeignKey(Course, models.PROTECT, related_name="attendances", verbose_name="研修")
     number = models.CharField("職員番号", max_length=60)
@@ -69,7 +78,7 @@ class CourseAttendance(DepartmentScoped, TrackedModel):
     attended_on = models.DateField("受講した日")
     is_excused = models.BooleanField("免除", default=False)
     is_removed = models.BooleanField("取消し", default=False)
-    token = models.UUIDField("送信票", editable=False, db_index=True)  # shared by the rows of one table
+    token = models.UUIDField("送信票", editable=False, db_index=True)  # shared by rows that were entered together
 
     objects: ClassVar = SoftDeleteQuerySet.as_manager()
 
@@ -87,5 +96,4 @@ class CourseAttendance(DepartmentScoped, TrackedModel):
         return f"{self.course}（職員番号 {self.number}）"
 
     def get_absolute_url(self) -> str:
-        """That of its course."""
         return self.course.get_absolute_url()

@@ -1,4 +1,4 @@
-"""ログの点検: the systems whose logs are read, and each review. The logs themselves are not collected."""
+"""Models for log reviews (ログの点検) and the systems that they cover. The logs themselves are not collected."""
 
 from collections.abc import Iterable
 from typing import ClassVar, Self
@@ -23,7 +23,7 @@ _CYCLES = [(1, "毎月"), (3, "四半期ごと"), (6, "半年ごと"), (12, "年
 
 
 class LoggedSystem(DepartmentScoped, TrackedModel):
-    """点検するシステム. Its cycles begin on April 1."""
+    """A system whose logs must be reviewed. Its review periods are counted from April 1."""
 
     name = models.CharField("システムの名称", max_length=100)
     department = models.ForeignKey(
@@ -58,21 +58,22 @@ class LoggedSystem(DepartmentScoped, TrackedModel):
         return self.name
 
     def get_absolute_url(self) -> str:
-        """The periods of its department's systems."""
+        """Return the URL of the list of log review periods."""
         return reverse("log_period_list")
 
 
 class LogReviewQuerySet(SoftDeleteQuerySet):
-    """Reads of the reviews."""
-
     def with_open_anomaly(self) -> Self:
-        """Those whose anomaly is neither reported as an incident nor dismissed."""
+        """Filter to the uncancelled reviews with an anomaly that is neither reported as an incident nor dismissed."""
         unreported = Q(incident=None) | Q(incident__status=IncidentStatus.CANCELLED)
         return self.standing().filter(unreported, dismissal_reason="").exclude(anomalies="")
 
 
 class LogReview(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
-    """ログの点検の記録. Both days of its period are included."""
+    """The record of one review of a system's logs (ログの点検の記録).
+
+    Its period includes both the first and the last day.
+    """
 
     system = models.ForeignKey(LoggedSystem, models.PROTECT, related_name="reviews", verbose_name="システム")
     first_day = models.DateField("対象期間の初日")
@@ -105,21 +106,24 @@ class LogReview(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
-        """As its system."""
+        """Return a Q object for the reviews of systems that belong to `departments`."""
         return Q(system__department__in=departments)
 
     @property
     def period(self) -> str:
-        """「R8.4.1～R8.4.30」."""
+        """The reviewed date range as text, such as 「R8.4.1～R8.4.30」."""
         return f"{format_date(self.first_day, 'short')}～{format_date(self.last_day, 'short')}"
 
     @property
     def has_open_anomaly(self) -> bool:
-        """As it is stored; one query."""
+        """Whether the stored review has an anomaly that is neither reported nor dismissed. Runs one query."""
         return bool(LogReview.objects.with_open_anomaly().filter(pk=self.pk).exists())
 
     def clean(self) -> None:
-        """Logs are read after they were written, and an anomaly has its action."""
+        """Validate that the period ends by the review date, and that an anomaly has an action taken.
+
+        A review that is linked to an incident must describe its anomaly.
+        """
         if self.last_day < self.first_day:
             raise ValidationError({"last_day": "対象期間の末日は、初日以後の日にしてください。"})
         if self.reviewed_on < self.last_day:

@@ -1,4 +1,4 @@
-"""The plan of a fiscal year (年度の計画), and the reminders sent under it."""
+"""Models for a fiscal year's safeguards plan and the reminders sent under it."""
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
@@ -12,7 +12,10 @@ from nerima_core.organization.models import Department
 
 
 class Duty(models.TextChoices):
-    """The board's columns. A value is also a switch of the plan and a key of `safeguards_status`."""
+    """The safeguards duties, which are the board's columns.
+
+    Each value is also the name of a boolean field of the plan and a key in the output of `safeguards_status`.
+    """
 
     HANDLERS = "handlers", "事務取扱担当者"
     TRAINING = "training", "研修"
@@ -26,7 +29,10 @@ _DAY_OF_DUTY = {Duty.HANDLERS: "handlers_due_on", Duty.SELF_CHECK: "self_check_d
 
 
 class SafeguardPlan(CountedSaves, TrackedModel):
-    """安全管理措置の計画: which duties are followed in a year, and by when. Without one, none is."""
+    """A fiscal year's safeguards plan (安全管理措置の計画): which duties are tracked, and their deadlines.
+
+    A year without a plan tracks no duty.
+    """
 
     fiscal_year = models.PositiveSmallIntegerField("年度", unique=True)
     handlers = models.BooleanField("事務取扱担当者の指定を管理する", default=False)
@@ -58,20 +64,22 @@ class SafeguardPlan(CountedSaves, TrackedModel):
         return f"{self.year_label}の安全管理措置"
 
     def get_absolute_url(self) -> str:
-        """The year's board."""
+        """Return the URL of the year's safeguards board."""
         return f"{reverse('safeguard_board')}?year={self.fiscal_year}"
 
     @property
     def year_label(self) -> str:
-        """「令和8年度」."""
+        """The fiscal year as an era label, such as 「令和8年度」."""
         return fiscal_year.label(self.fiscal_year)
 
     def title_of(self, kind: str) -> str:
-        """What the municipality calls a post; empty for a kind of designation that is none."""
+        """Return the municipality's own title for a kind of designation, or "" if that kind is not a post."""
         return getattr(self, f"{kind}_title", "")
 
     def clean(self) -> None:
-        """A duty that is switched on has its day."""
+        """Validate that each enabled duty that needs a date has one, in the plan's year or (for a
+        deadline) the next.
+        """
         faults = {}
         for duty, name in _DAY_OF_DUTY.items():
             day = getattr(self, name)
@@ -84,7 +92,7 @@ class SafeguardPlan(CountedSaves, TrackedModel):
 
 
 class SafeguardReminder(TrackedModel):
-    """督促: a department was told what it still owes."""
+    """A record that a department was reminded (督促) of its outstanding safeguards duties."""
 
     plan = models.ForeignKey(SafeguardPlan, models.PROTECT, related_name="reminders", verbose_name="計画")
     department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="所管課")

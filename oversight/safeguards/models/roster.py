@@ -1,4 +1,7 @@
-"""The roster (名簿): who holds which post or handles which 事務, and when. Most have no account."""
+"""Models for the roster (名簿): who has which post or handles which work (事務), and when.
+
+Most of these people have no user account.
+"""
 
 import re
 import unicodedata
@@ -21,7 +24,7 @@ from oversight.assessments.models import AssessedWork
 
 
 class DesignationKind(models.TextChoices):
-    """区分. The plan holds the municipality's own titles of the three posts."""
+    """The kind of a designation (区分). SafeguardPlan stores the municipality's own titles for the three posts."""
 
     HANDLER = "handler", "事務取扱担当者"
     MANAGER = "manager", "保護責任者"
@@ -35,29 +38,30 @@ WARD_POSTS = (DesignationKind.CHIEF, DesignationKind.AUDITOR)
 
 
 def plain_number(text: str) -> str:
-    """A staff number as it is stored."""
+    """Normalize a staff number for storage: apply NFKC and strip outer whitespace."""
     return unicodedata.normalize("NFKC", text).strip()
 
 
 def number_key(text: str) -> str:
-    """As it is compared: Excel drops leading zeros."""
+    """Return a staff number's comparison key: upper case and without leading zeros, which Excel drops."""
     return re.sub("^0+(?=.)", "", plain_number(text).upper())
 
 
 class DesignationQuerySet(SoftDeleteQuerySet):
-    """Reads of the roster."""
-
     def as_of(self, day: date) -> Self:
-        """基準日: in force on `day`."""
+        """Filter to the uncancelled designations in force on `day`."""
         return self.lasting(day).filter(valid_from__lte=day)
 
     def lasting(self, day: date) -> Self:
-        """In force on `day` or later."""
+        """Filter to the uncancelled designations that are in force on `day` or begin later."""
         return self.standing().filter(Q(valid_to=None) | Q(valid_to__gt=day))
 
 
 class Designation(CountedSaves, DepartmentScoped, TrackedModel):
-    """指定. Of the person it holds a number, a name and a post and no more, because the trail keeps them for good."""
+    """The designation (指定) of one person to a post or a work for a period, as an entry of the safeguards roster.
+
+    Only the person's staff number, name and job title are stored, because the audit trail keeps them permanently.
+    """
 
     kind = models.CharField("区分", max_length=8, choices=DesignationKind, default=DesignationKind.HANDLER)
     department = models.ForeignKey(
@@ -76,7 +80,7 @@ class Designation(CountedSaves, DepartmentScoped, TrackedModel):
         "self", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="組織改正の前の指定"
     )
     is_removed = models.BooleanField("取消し", default=False)
-    token = models.UUIDField("送信票", editable=False, db_index=True)  # shared by the rows of one table
+    token = models.UUIDField("送信票", editable=False, db_index=True)  # shared by rows that were entered together
     lock = models.PositiveIntegerField("保存回数", default=0)
 
     objects: ClassVar = DesignationQuerySet.as_manager()
@@ -91,11 +95,14 @@ class Designation(CountedSaves, DepartmentScoped, TrackedModel):
         return f"{self.name}（{self.work_name or self.get_kind_display()}）"
 
     def get_absolute_url(self) -> str:
-        """Its department's roster."""
+        """Return the URL of the roster of the designation's department."""
         return f"{reverse('designation_list')}?section={self.department_id or ''}"
 
     def clean(self) -> None:
-        """Without a query, because an import asks it of every row."""
+        """Validate the department, work, dates and staff number.
+
+        Runs no query, because an import calls it for every row.
+        """
         is_of_ward, is_handler = self.kind in WARD_POSTS, self.kind == DesignationKind.HANDLER
         faults = {
             "department": not is_of_ward and self.department_id is None and "所管課を指定してください。",

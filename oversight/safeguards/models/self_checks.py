@@ -1,4 +1,4 @@
-"""自己点検: the items, each department's sheet of a year, and its answers with what becomes of a 否."""
+"""Models for self-checks (自己点検): the items, each department's yearly sheet, and its answers with their remedies."""
 
 from collections.abc import Iterable
 from typing import ClassVar, Self
@@ -19,7 +19,7 @@ from oversight.audits.models import FindingStatus, Register
 from oversight.safeguards.models.plans import Duty, SafeguardPlan
 from registry.records.models.proposals import ShownState
 
-# An audit reads these of a department; its self-check does not.
+# An audit checks these registers of a department, but its self-check does not.
 AUDITED_ONLY = (Register.SELF_CHECKS, Register.LOG_REVIEWS, Register.LEAK_REPORTS)
 _SOURCES = [
     *(choice for choice in Register.choices if choice[0] not in AUDITED_ONLY),
@@ -28,7 +28,7 @@ _SOURCES = [
 
 
 class SelfCheckItem(TrackedModel):
-    """自己点検の項目, and the register or the board's cell that is shown beside it."""
+    """A self-check question (自己点検の項目), with the register or board cell to show beside it."""
 
     text = models.TextField("点検項目", validators=[reason_text])
     register = models.CharField("参考に表示する台帳", max_length=12, choices=_SOURCES, blank=True)
@@ -50,7 +50,7 @@ class SelfCheckItem(TrackedModel):
 
 
 class CheckStatus(models.TextChoices):
-    """自己点検の状態."""
+    """The status of a self-check."""
 
     DRAFT = "draft", "未提出"
     AWAITING_HEAD = "awaiting_head", "課長の承認待ち"
@@ -58,7 +58,7 @@ class CheckStatus(models.TextChoices):
 
 
 class SelfCheck(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
-    """自己点検票: answered by the department, and submitted by its head's approval."""
+    """One department's self-check for a fiscal year (自己点検票). The department head's approval submits it."""
 
     plan = models.ForeignKey(SafeguardPlan, models.PROTECT, related_name="sheets", verbose_name="計画")
     department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="所管課")
@@ -79,14 +79,14 @@ class SelfCheck(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     @property
     def shown_state(self) -> ShownState:
-        """For the chip."""
+        """The self-check's status label and display style, for its status chip."""
         if self.return_reason:
             return ShownState("returned", "差戻し")
         return ShownState("decided" if self.submitted_on else self.status, self.get_status_display())
 
 
 class CheckReply(models.TextChoices):
-    """回答."""
+    """The possible replies to a self-check item: met (適), unmet (否) or not applicable."""
 
     MET = "met", "適"
     UNMET = "unmet", "否"
@@ -94,19 +94,21 @@ class CheckReply(models.TextChoices):
 
 
 class SelfCheckAnswerQuerySet(TrackedQuerySet):
-    """Reads of the answers."""
-
     def unmet(self) -> Self:
-        """Each 否 of a submitted sheet."""
+        """Filter to the unmet (否) answers of submitted self-checks."""
         return self.filter(reply=CheckReply.UNMET, sheet__status=CheckStatus.SUBMITTED)
 
 
 class SelfCheckAnswer(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
-    """自己点検の回答. A 否 gets a `status` with the head's approval, and is then followed up as an audit's finding."""
+    """A department's answer to one self-check item.
+
+    An unmet (否) answer gets a `status` when the department head approves, and is then followed up like an audit
+    finding.
+    """
 
     sheet = models.ForeignKey(SelfCheck, models.PROTECT, related_name="answers", verbose_name="自己点検票")
     item = models.ForeignKey(SelfCheckItem, models.PROTECT, related_name="+", verbose_name="自己点検の項目")
-    text = models.TextField("点検項目")  # as it was asked
+    text = models.TextField("点検項目")  # the item's wording when it was answered
     reply = models.CharField("回答", max_length=6, choices=CheckReply, blank=True)
     measure = models.TextField("改善策", blank=True, validators=[reason_text])
     due_on = models.DateField("改善の期限", null=True, blank=True)
@@ -132,17 +134,16 @@ class SelfCheckAnswer(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
-        """As its sheet."""
+        """Return a Q object for the answers whose self-check belongs to one of `departments`."""
         return Q(sheet__department__in=departments)
 
     @property
     def department(self) -> Department:
-        """That of its sheet."""
         return self.sheet.department
 
     @property
     def shown_state(self) -> ShownState:
-        """For the chip."""
+        """The remedy's status label and display style, for its status chip."""
         if self.return_reason:
             return ShownState("returned", "差戻し")
         look = {"reported": "submitted", "done": "decided"}.get(self.status, "waiting")

@@ -1,1 +1,1 @@
-"""Every write of the safeguards."""
+"""Services that write the safeguards models."""

@@ -1,4 +1,4 @@
-"""The attendance of a course against its roster, for an import and for a department's ticks."""
+"""Records a course's attendance against the roster, for both an import and a department's checkbox form."""
 
 from datetime import date
 from uuid import UUID
@@ -16,7 +16,7 @@ from oversight.safeguards.services.rows import require_open
 
 
 class Sheet:
-    """The attendance of one course that is being entered."""
+    """A batch of attendance records for one course, collected with `add` and written by `save`."""
 
     def __init__(
         self, course: Course, token: UUID, actor: Actor, action: str, today: date, *, locking: bool = True
@@ -28,7 +28,7 @@ class Sheet:
         require_open(self.course.plan, Duty.TRAINING)
         self.token, self.actor, self.action, self.today = token, actor, action, today
         self.year = self.course.plan.fiscal_year
-        # Also who has left, or comes later: a certificate holds for the whole year.
+        # Include people who have left or will join later, because an attendance counts for the whole year.
         roster = Designation.objects.lasting(fiscal_year.first_day(self.year)).exclude(department=None)
         day = day_within(self.year, today)
         self.people: dict[str, list[Designation]] = {}
@@ -39,7 +39,10 @@ class Sheet:
         self.rows: list[CourseAttendance] = []
 
     def add(self, person: Designation, day: date, is_excused: bool) -> None:
-        """Skip somebody who is entered already. Raises ValueError for a day that cannot be."""
+        """Queue the person's attendance for saving, unless it is already recorded.
+
+        Raises ValueError if `day` is before the course's fiscal year or in the future.
+        """
         if not fiscal_year.first_day(self.year) <= day <= self.today:
             raise ValueError(
                 f"{format_date(day)}は、{self.course.plan.year_label}の初日から本日までの日にしてください。"
@@ -52,6 +55,6 @@ class Sheet:
         self.rows.append(row)
 
     def save(self) -> int:
-        """How many were new."""
+        """Save the queued attendance records and return their number."""
         bulk.create_all_as(self.rows, self.actor, action=self.action)
         return len(self.rows)

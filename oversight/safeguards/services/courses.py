@@ -1,4 +1,4 @@
-"""Courses, and attendance from a department's ticks."""
+"""Services that plan training courses and record the attendance that a department selects."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -21,7 +21,7 @@ FIELDS = ("title", "audience", "due_on")
 
 @transaction.atomic
 def plan_course(plan: SafeguardPlan, *, values: Mapping[str, Any], actor: Actor) -> Course:
-    """研修の計画; the same again (two clicks) gives the first back."""
+    """Add a training course to the plan. A duplicate submission returns the existing course."""
     plan = locked(plan, actor, "plan_course")
     there = Course.objects.standing().filter(plan=plan, **values).first()
     return there or _write(Course(plan=plan), values, actor, "plan_course")
@@ -29,7 +29,7 @@ def plan_course(plan: SafeguardPlan, *, values: Mapping[str, Any], actor: Actor)
 
 @transaction.atomic
 def edit_course(course: Course, *, values: Mapping[str, Any], lock: int, actor: Actor) -> Course:
-    """研修の計画の編集."""
+    """Update a training course's title, audience and deadline."""
     course = locked(course, actor, "edit_course")
     course.check_lock(lock)
     return _write(course, values, actor, "edit_course")
@@ -37,7 +37,7 @@ def edit_course(course: Course, *, values: Mapping[str, Any], lock: int, actor: 
 
 @transaction.atomic
 def cancel_course(course: Course, *, reason: str, actor: Actor) -> Course:
-    """研修の計画の取消し: its attendance counts no more."""
+    """Cancel a training course, so that its attendance records stop counting."""
     course = locked(course, actor, "cancel_course")
     require_open(course.plan)
     return course.store_as(actor, action="cancel_course", reason=reason, is_removed=True)
@@ -54,7 +54,7 @@ def _write(course: Course, values: Mapping[str, Any], actor: Actor, action: str)
 def record_attendance(
     *, ticks: Mapping[Course, Iterable[str]], attended_on: date, is_excused: bool, actor: Actor, on: date
 ) -> int:
-    """受講の登録: the staff numbers that a department ticks, by course. Gives how many were new."""
+    """Record the attendance of the staff numbers that `ticks` lists for each course, and return how many were new."""
     saved, token = 0, uuid4()
     for course, numbers in ticks.items():
         sheet = Sheet(course, token, actor, "record_attendance", on)
@@ -71,6 +71,9 @@ def record_attendance(
 
 @transaction.atomic
 def cancel_attendance(row: CourseAttendance, *, reason: str, with_others: bool = False, actor: Actor) -> int:
-    """受講記録の取消し: the person is absent again."""
+    """Cancel an attendance record, so that the person counts as absent again. Returns the number of records cancelled.
+
+    `with_others` also cancels the records that were entered together with it.
+    """
     require_open(row.course.plan)
     return cancel(row, with_others, actor, "cancel_attendance", reason)

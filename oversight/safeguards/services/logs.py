@@ -1,4 +1,4 @@
-"""Log reviews, and the incident that an anomaly starts."""
+"""Services that record log reviews, and dismiss their anomalies or report them as incidents."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -25,32 +25,35 @@ _NO_ANOMALY = {name_key(words) for words in ("なし", "無し", "無", "異常�
 
 @transaction.atomic
 def record_log_review(system: LoggedSystem, *, values: Mapping[str, Any], actor: Actor, on: date) -> LogReview:
-    """ログの点検の記録."""
+    """Record a review of the system's logs (ログの点検の記録)."""
     system = locked(system, actor, "record_log_review")
     return _write(LogReview(system=system, token=uuid4()), values, actor, "record_log_review", on)
 
 
 @transaction.atomic
 def edit_log_review(review: LogReview, *, values: Mapping[str, Any], lock: int, actor: Actor, on: date) -> LogReview:
-    """ログの点検の記録の編集."""
+    """Update a log review. Changing the anomaly's description clears its dismissal."""
     review = locked(review, actor, "edit_log_review")
     review.check_lock(lock)
     if (anomalies := values.get("anomalies", review.anomalies)) != review.anomalies:
         if not anomalies.strip():
             _require_office(review, actor)
-        review.dismissal_reason = ""  # it was about other facts
+        review.dismissal_reason = ""  # the dismissal was based on the old description
     return _write(review, values, actor, "edit_log_review", on)
 
 
 @transaction.atomic
 def cancel_log_review(review: LogReview, *, reason: str, actor: Actor) -> int:
-    """Its period is unreviewed again; an incident that it started goes on."""
+    """Cancel a log review, so that its period is unreviewed again. A linked incident is not affected."""
     _require_office(locked(review, actor, "cancel_log_review"), actor)
     return cancel(review, False, actor, "cancel_log_review", reason)
 
 
 def _require_office(review: LogReview, actor: Actor) -> None:
-    """A department must not make an anomaly vanish before the office has judged it."""
+    """Raise DomainError if the review has an open anomaly and `actor` may not dismiss anomalies.
+
+    A department must not remove an anomaly before the office has judged it.
+    """
     if not rules.is_granted(actor, "dismiss_log_anomaly") and review.has_open_anomaly:
         raise DomainError(
             localize(
@@ -61,7 +64,7 @@ def _require_office(review: LogReview, actor: Actor) -> None:
 
 @transaction.atomic
 def dismiss_log_anomaly(review: LogReview, *, reason: str, actor: Actor) -> LogReview:
-    """報告不要: the anomaly is no incident. Raises DomainError, ReasonRequired."""
+    """Record that the review's anomaly needs no incident report (報告不要). Raises DomainError, ReasonRequired."""
     review = locked(review, actor, "dismiss_log_anomaly")
     if not review.has_open_anomaly:
         raise DomainError("この点検には、確認待ちの異常がありません。点検の記録を確認してください。")
@@ -70,7 +73,10 @@ def dismiss_log_anomaly(review: LogReview, *, reason: str, actor: Actor) -> LogR
 
 @transaction.atomic
 def undo_anomaly_dismissal(review: LogReview, *, reason: str, actor: Actor) -> LogReview:
-    """The anomaly waits for the office again. Raises DomainError, ReasonRequired."""
+    """Undo an anomaly's dismissal, so that it awaits the office's decision again.
+
+    Raises DomainError, ReasonRequired.
+    """
     review = locked(review, actor, "undo_anomaly_dismissal")
     if not review.dismissal_reason:
         raise DomainError("この異常は、報告不要とされていません。点検の記録を確認してください。")
@@ -79,19 +85,23 @@ def undo_anomaly_dismissal(review: LogReview, *, reason: str, actor: Actor) -> L
 
 def _write(review: LogReview, values: Mapping[str, Any], actor: Actor, action: str, on: date) -> LogReview:
     require_past("reviewed_on", values["reviewed_on"], on)
-    if name_key(values.get("anomalies", "")).rstrip("。") in _NO_ANOMALY:  # it would be counted as one
+    # A text such as "none" would be counted as an anomaly.
+    if name_key(values.get("anomalies", "")).rstrip("。") in _NO_ANOMALY:
         raise ValidationError({"anomalies": "異常がない場合は、空欄にしてください。"})
     return review.store_as(actor, action=action, **values)
 
 
 def standing_incident(review: LogReview) -> Incident | None:
-    """The one that it started, unless that was cancelled."""
+    """Return the incident linked to the log review, or None if there is none or it was cancelled."""
     return review.incident if review.incident and review.incident.status != IncidentStatus.CANCELLED else None
 
 
 @transaction.atomic
 def report_log_incident(review: LogReview, *, actor: Actor, on: date, **report: Any) -> Incident:
-    """事故の報告 from an anomaly; `report` as `report_incident` takes it."""
+    """Report a new incident (事故) from the review's anomaly and link the two.
+
+    `report` is passed to `report_incident`.
+    """
     review = locked(review, actor, "report_log_incident")
     if not review.anomalies:
         raise DomainError("この点検には、異常の記録がありません。先に点検の記録を編集してください。")
@@ -104,7 +114,7 @@ def report_log_incident(review: LogReview, *, actor: Actor, on: date, **report: 
 
 @transaction.atomic
 def link_log_incident(review: LogReview, *, incident: Incident | None, lock: int, actor: Actor, on: date) -> LogReview:
-    """Link an incident that is reported already. None removes the link. Raises DomainError, ValidationError."""
+    """Link the log review to an existing incident. None removes the link. Raises DomainError, ValidationError."""
     review = locked(review, actor, "link_log_incident")
     review.check_lock(lock)
     if not review.anomalies:

@@ -1,4 +1,4 @@
-"""The year: its duties are switched on and off, and it is closed."""
+"""Services that save, close and reopen a fiscal year's safeguards plan, and send out its self-checks."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -37,9 +37,13 @@ _ACTION = "plan_safeguards"
 def plan_safeguards(
     plan: SafeguardPlan, *, values: Mapping[str, Any], lock: int, actor: Actor, on: date
 ) -> SafeguardPlan:
-    """計画と期限, of a year that may have no stored plan yet. Switching a duty off keeps all that was recorded."""
+    """Create or update the year's safeguards plan, and send out the self-checks if that duty is enabled.
+
+    `plan` may be unsaved. Disabling a duty keeps everything that was recorded for it.
+    """
     rules.require_action(actor, _ACTION)
-    User.objects.select_for_update().earliest("pk")  # a new year has no row to wait on for a second click
+    # serializes duplicate submissions, as a new year has no row to lock
+    User.objects.select_for_update().earliest("pk")
     year = plan.fiscal_year
     plan = SafeguardPlan.objects.select_for_update().filter(fiscal_year=year).first() or SafeguardPlan(fiscal_year=year)
     require_open(plan)
@@ -61,7 +65,10 @@ def plan_safeguards(
 
 
 def send_self_checks(plan: SafeguardPlan, *, actor: Actor, on: date) -> None:
-    """A sheet for each 課 that has none, of its own or from a predecessor."""
+    """Create a self-check for each section that has none, counting its predecessors', and notify the section.
+
+    Does nothing unless the plan has self-checks enabled.
+    """
     if not (plan.self_check and plan.self_check_due_on):
         return
     have = set(plan.sheets.values_list("department", flat=True))
@@ -79,7 +86,10 @@ def _ask(sheet: SelfCheck, due_on: date, on: date, actor: Actor) -> None:
 
 @transaction.atomic
 def close_safeguards(plan: SafeguardPlan, *, actor: Actor, on: date) -> SafeguardPlan:
-    """年度の締切り: what is open is nobody's task any more, but for the follow-up of a 否."""
+    """Close the year's plan (年度の締切り), which removes its open duties from the to-do lists.
+
+    The remedies of unmet (否) self-check items are still followed up.
+    """
     plan = locked(plan, actor, "close_safeguards")
     require_open(plan)
     return plan.store_as(actor, action="close_safeguards", closed_on=on, lock=plan.lock + 1)
@@ -87,7 +97,7 @@ def close_safeguards(plan: SafeguardPlan, *, actor: Actor, on: date) -> Safeguar
 
 @transaction.atomic
 def reopen_safeguards(plan: SafeguardPlan, *, reason: str, actor: Actor) -> SafeguardPlan:
-    """締切りの取消し."""
+    """Reopen a closed year's safeguards plan."""
     plan = locked(plan, actor, "reopen_safeguards")
     if plan.closed_on is None:
         raise DomainError(f"{plan}は、締め切られていません。")

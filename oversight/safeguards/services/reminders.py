@@ -1,4 +1,4 @@
-"""The office's reminders (督促), and the self-check of a 課 that is new."""
+"""Sends the office's safeguards reminders (督促), and sends the self-check to newly created sections."""
 
 from collections.abc import Collection, Iterable
 from datetime import date, datetime
@@ -26,7 +26,7 @@ _ACTION = "remind_safeguards"
 def remind_safeguards(
     plan: SafeguardPlan, *, departments: Collection[int], note: str, actor: Actor, on: date
 ) -> Reminded:
-    """Tell those of `departments` that owe something, once a day."""
+    """Send a reminder to each of `departments` that has outstanding duties and was not yet reminded on that day."""
     plan = locked(plan, actor, _ACTION)
     require_open(plan)
     rows = [row for row in board_of(plan.fiscal_year, on).rows if row.department.pk in departments and row.owed]
@@ -37,8 +37,8 @@ def remind_safeguards(
 
 
 def follow_up(now: datetime) -> None:
-    """For the night: a new 課 gets its self-check."""
-    municipality.current()  # a job has not read which modules are on
+    """Send the self-check of each open plan to the sections that lack one, such as new ones. Runs nightly."""
+    municipality.current()  # a background job has not yet loaded which features are on
     if not features.is_on(Duty.SELF_CHECK):
         return
     day = timezone.localdate(now)

@@ -1,4 +1,4 @@
-"""The roster: a table of designations is entered whole or not at all; one is edited, ended or cancelled."""
+"""Services that add designations to the roster (all rows of a table or none), and edit, end or cancel them."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -33,12 +33,13 @@ _SINGLE_POSTS = (DesignationKind.MANAGER, *WARD_POSTS)
 
 @transaction.atomic
 def designate_staff(*, lines: Sequence[RosterLine], defaults: Mapping[str, Any], actor: Actor) -> Entered:
-    """名簿への登録. `defaults` (department, kind, work_name, valid_from) hold where a row has no such cell.
+    """Add the rows to the roster as designations (名簿への登録), skipping people who already have the same designation.
 
-    Who is designated so already is left as they are. Raises ValidationError with the rows at fault.
+    `defaults` (department, kind, work_name, valid_from) apply where a row has no such cell. Raises ValidationError
+    naming the invalid rows.
     """
     rules.require_action(actor, _ACTION)
-    User.objects.select_for_update().earliest("pk")  # two tables at once would not see each other's rows
+    User.objects.select_for_update().earliest("pk")  # serializes submissions, which would not see each other's rows
     reader = _Reader(defaults, actor)
     rows = [row for row in each(lines, reader.read) if row]
     bulk.create_all_as(rows, actor, action=_ACTION)
@@ -49,9 +50,10 @@ def designate_staff(*, lines: Sequence[RosterLine], defaults: Mapping[str, Any],
 
 
 def overlap_warnings(rows: Sequence[Designation]) -> list[str]:
-    """Where saved `rows` give a 保護責任者 or a post of the whole municipality to two persons at once.
+    """Return warnings where the saved `rows` give one post to two people at once.
 
-    It is no fault: a municipality may appoint several. More often the predecessor's 解除日 was forgotten.
+    This covers protection managers (保護責任者) and the municipality-wide posts. An overlap is not an error, because a
+    municipality may appoint several. More often the predecessor's end date (解除日) was forgotten.
     """
     saved = {row.pk for row in rows if row.kind in _SINGLE_POSTS}
     posts = defaultdict(list)
@@ -70,7 +72,7 @@ def overlap_warnings(rows: Sequence[Designation]) -> list[str]:
 
 
 class _Reader:
-    """Makes the designation of each row, and compares it with the stored ones and the rows above."""
+    """A parser that builds a Designation from each roster row, checking it against the stored ones and earlier rows."""
 
     def __init__(self, defaults: Mapping[str, Any], actor: Actor) -> None:
         self.defaults, self.token = defaults, uuid4()
@@ -151,7 +153,10 @@ def _role(row: Designation) -> tuple[Any, ...]:
 
 
 def _is_repeated(row: Designation, same_number: Sequence[Designation]) -> bool:
-    """Raises ValueError where the department lists the number under another name."""
+    """Return whether `same_number` already has the same designation for an overlapping period.
+
+    Raises ValueError if the department lists the staff number under another name.
+    """
     others = [one for one in same_number if one.department_id == row.department_id and _overlap(one, row)]
     if row.number and (other := next((one for one in others if name_key(one.name) != name_key(row.name)), None)):
         raise ValueError(f"職員番号{row.number}は「{other.name}」の番号です。番号か、名簿の氏名を修正してください。")
@@ -160,7 +165,7 @@ def _is_repeated(row: Designation, same_number: Sequence[Designation]) -> bool:
 
 @transaction.atomic
 def edit_designation(row: Designation, *, values: Mapping[str, Any], lock: int, actor: Actor) -> Designation:
-    """指定の編集; 解除 is its `valid_to`, and emptying that takes it back."""
+    """Update a designation. Setting `valid_to` ends it (解除), and clearing that date undoes the end."""
     row = _locked(row, actor, "edit_designation")
     row.check_lock(lock)
     row.store_as(actor, action="edit_designation", **values)
@@ -176,7 +181,10 @@ def edit_designation(row: Designation, *, values: Mapping[str, Any], lock: int, 
 
 @transaction.atomic
 def cancel_designation(row: Designation, *, reason: str, with_others: bool = False, actor: Actor) -> int:
-    """指定の取消し, of what was entered by mistake."""
+    """Cancel a designation that was entered by mistake, and return the number of rows cancelled.
+
+    `with_others` also cancels the designations that were entered together with it.
+    """
     return cancel(_locked(row, actor, "cancel_designation"), with_others, actor, "cancel_designation", reason)
 
 

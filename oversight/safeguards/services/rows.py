@@ -1,4 +1,4 @@
-"""What the services share: locking a row, and cancelling it."""
+"""Helpers that the safeguards services share for locking, cancelling and validating rows."""
 
 from datetime import date
 from typing import Any, NamedTuple
@@ -15,15 +15,18 @@ from oversight.safeguards.models import SafeguardPlan
 
 
 class Entered(NamedTuple):
-    """How many rows of a table were saved, and sentences about the others."""
+    """The result of entering a table: the number of rows saved, and notes and warnings for the user."""
 
     saved: int
     notes: list[str]
-    token: UUID  # which the saved rows share
+    token: UUID  # shared by the saved rows
 
 
 def locked(row: Any, actor: Actor, action: str) -> Any:
-    """As it is stored now. Raises NotPermitted, and DomainError for a cancelled one."""
+    """Lock and reload the row, and check that `actor` may perform `action` on it.
+
+    Raises NotPermitted, and DomainError if the row is cancelled.
+    """
     row = locks.lock_and_authorize(row, actor, action)
     if getattr(row, "is_removed", False):
         raise DomainError(f"「{row}」は、取り消されています。")
@@ -31,7 +34,10 @@ def locked(row: Any, actor: Actor, action: str) -> Any:
 
 
 def cancel(row: Any, with_others: bool, actor: Actor, action: str, reason: str) -> int:
-    """Cancel `row`, or all that were entered with it as far as `actor` may; gives their number."""
+    """Soft-delete `row`, and return the number of rows cancelled.
+
+    `with_others` also cancels the rows entered together with it, as far as `actor` is permitted.
+    """
     rows = [locked(row, actor, action)]
     if with_others:
         others = type(row).objects.standing().filter(token=row.token).select_for_update()
@@ -43,7 +49,7 @@ def cancel(row: Any, with_others: bool, actor: Actor, action: str, reason: str) 
 
 
 def require_open(plan: SafeguardPlan, duty: str = "") -> None:
-    """Raise DomainError for a closed year, or a duty that is switched off."""
+    """Raise DomainError if the plan's year is closed, or if `duty` is given and disabled."""
     if plan.closed_on:
         raise DomainError(f"{plan}は、締め切られています。続けるには、締切りの取消しが必要です。")
     if duty and not getattr(plan, duty):
@@ -51,6 +57,6 @@ def require_open(plan: SafeguardPlan, duty: str = "") -> None:
 
 
 def require_past(field: str, day: date, today: date) -> None:
-    """Raise ValidationError for a day to come."""
+    """Raise ValidationError for `field` if `day` is after `today`."""
     if day > today:
         raise ValidationError({field: f"{format_date(day)}は、本日より後です。本日以前の日を入力してください。"})

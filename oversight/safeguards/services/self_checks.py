@@ -1,4 +1,4 @@
-"""自己点検: answered, approved by the head, returned; and each 否 followed up until the office confirms it."""
+"""Services that answer, approve and return self-checks (自己点検), and follow up each unmet (否) item's remedy."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -30,7 +30,7 @@ PROOF = "self-check-proof"
 
 
 class ItemAnswer(NamedTuple):
-    """What a department enters for one item."""
+    """The values that a department enters for one self-check item."""
 
     reply: str
     measure: str = ""
@@ -38,7 +38,10 @@ class ItemAnswer(NamedTuple):
 
 
 def answers_of(sheet: SelfCheck, today: date) -> list[SelfCheckAnswer]:
-    """Before the first save, an unsaved one for each of today's items; from then on the items are fixed."""
+    """Return the self-check's stored answers, or before the first save an unsaved answer for each item in force today.
+
+    The first save therefore fixes the list of items.
+    """
     stored = list(sheet.answers.select_related("item"))
     return stored or [
         SelfCheckAnswer(sheet=sheet, item=one, text=one.text) for one in SelfCheckItem.objects.as_of(today)
@@ -49,7 +52,7 @@ def answers_of(sheet: SelfCheck, today: date) -> list[SelfCheckAnswer]:
 def answer_self_check(
     sheet: SelfCheck, *, answers: Mapping[int, ItemAnswer], lock: int, actor: Actor, on: date
 ) -> SelfCheck:
-    """自己点検の回答, by the items' keys; it may be incomplete."""
+    """Save the self-check's answers, given by item id. They may be incomplete."""
     sheet = _locked(sheet, actor, "answer_self_check")
     sheet.check_lock(lock)
     new, changed = list[SelfCheckAnswer](), list[SelfCheckAnswer]()
@@ -68,7 +71,10 @@ def answer_self_check(
 
 @transaction.atomic
 def submit_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
-    """承認依頼. Raises ValidationError by the form's fields for what is missing."""
+    """Send the self-check to the department head for approval (承認依頼).
+
+    Raises ValidationError, keyed by form field name, if answers are missing.
+    """
     sheet = _locked(sheet, actor, "submit_self_check")
     answers, faults = answers_of(sheet, on), {}
     if not answers:
@@ -92,12 +98,13 @@ def submit_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
 
 @transaction.atomic
 def approve_self_check(sheet: SelfCheck, *, actor: Actor, on: date, on_paper: PaperApproval | None = None) -> SelfCheck:
-    """The head's approval submits it, and each 否 waits for its measure from now on."""
+    """Approve the self-check, which submits it and opens a follow-up for each unmet (否) answer."""
     sheet = _locked(sheet, actor, "approve_self_check")
     paper = paper_approvals.required_of(actor, "approve_self_check", sheet, on_paper)
     for row in sheet.answers.filter(reply=CheckReply.UNMET, status=""):
         row.store_as(actor, action="approve_self_check", status=FindingStatus.OPEN)
-    for row in sheet.answers.exclude(reply=CheckReply.UNMET).exclude(status=""):  # a 否 before the sheet was returned
+    # Clear the follow-up of answers that were unmet (否) only before the self-check was returned.
+    for row in sheet.answers.exclude(reply=CheckReply.UNMET).exclude(status=""):
         row.store_as(actor, action="approve_self_check", status="", return_reason="", improved_on=None)
     values = {
         "status": CheckStatus.SUBMITTED,
@@ -109,7 +116,10 @@ def approve_self_check(sheet: SelfCheck, *, actor: Actor, on: date, on_paper: Pa
 
 @transaction.atomic
 def return_self_check(sheet: SelfCheck, *, reason: str, actor: Actor, on: date) -> SelfCheck:
-    """差戻し, also by the department itself before the approval."""
+    """Return the self-check to draft with a reason (差戻し).
+
+    Before the approval, the department itself may do so too.
+    """
     sheet = _locked(sheet, actor, "return_self_check")
     values = {"status": CheckStatus.DRAFT, "submitted_on": None, "approver": "", "return_reason": reason}
     return sheet.store_as(actor, action="return_self_check", reason=reason, **values)
@@ -132,7 +142,10 @@ def report_remedy(
     actor: Actor,
     on: date,
 ) -> SelfCheckAnswer:
-    """改善の報告; without a new `proof` the earlier one stays."""
+    """Report that an unmet self-check item was remedied (改善の報告).
+
+    Without a new `proof`, the earlier file is kept.
+    """
     row = _unmet(row, actor, "report_remedy")
     row.check_lock(lock)
     require_past("improved_on", improved_on, on)
@@ -145,7 +158,10 @@ def report_remedy(
 
 @transaction.atomic
 def confirm_remedy(row: SelfCheckAnswer, *, actor: Actor) -> SelfCheckAnswer:
-    """改善の確認. Raises OwnReport."""
+    """Confirm the reported remedy of an unmet self-check item (改善の確認).
+
+    Raises OwnReport if the actor reported it and a colleague must confirm it.
+    """
     row = _unmet(row, actor, "confirm_remedy")
     if is_own_report(row, actor, timezone.localdate()):
         raise OwnReport
@@ -153,20 +169,20 @@ def confirm_remedy(row: SelfCheckAnswer, *, actor: Actor) -> SelfCheckAnswer:
 
 
 def is_own_report(row: SelfCheckAnswer, actor: Actor, on: date) -> bool:
-    """Whether the actor has to leave its confirmation to a colleague."""
+    """Return whether the actor reported the remedy and must leave its confirmation to a colleague in the office."""
     return awaits_colleague(row, actor, "report_remedy", lambda: holders([Role.OFFICE], on))
 
 
 @transaction.atomic
 def return_remedy(row: SelfCheckAnswer, *, reason: str, actor: Actor, on: date) -> SelfCheckAnswer:
-    """改善の報告の差戻し, also after its confirmation."""
+    """Send a reported remedy back to the department (差戻し), even if it was already confirmed."""
     values = {"status": FindingStatus.OPEN, "return_reason": reason, "improved_on": None}
     return _unmet(row, actor, "return_remedy").store_as(actor, action="return_remedy", reason=reason, **values)
 
 
 @transaction.atomic
 def move_remedy_due(row: SelfCheckAnswer, *, due_on: date, reason: str, actor: Actor, on: date) -> SelfCheckAnswer:
-    """改善の期限の変更."""
+    """Change the deadline for remedying an unmet self-check item, and notify the department."""
     row = _unmet(row, actor, "move_remedy_due")
     if due_on < on:
         raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})

@@ -1,1 +1,1 @@
-"""The pages of the safeguards."""
+"""Views for the safeguards pages."""

@@ -1,4 +1,6 @@
-"""What the pages share: the year and the 課 that a URL names, and the list of a duty's evidence."""
+"""Base views for the safeguards pages, which read the fiscal year and section from the URL and list a
+duty's evidence.
+"""
 
 from collections.abc import Sequence
 from typing import Any
@@ -29,11 +31,14 @@ SHOW = ChipFilter("show", choices=[(one, STATE_LABELS.get(one, "対象")) for on
 
 
 class YearMixin(PageMixin):
-    """`year` is in the path or the query string, else the present one; `?section=` names a 課."""
+    """A view mixin that reads the fiscal year from the path or query string, and the section from `?section=`.
+
+    The year defaults to the current one.
+    """
 
     @cached_property
     def year(self) -> int:
-        """404 for one that has not begun."""
+        """The requested fiscal year, by default the current one. Raises Http404 for a future or unsupported year."""
         present = fiscal_year.of(self.today)
         year = int(self.kwargs.get("year", YEAR.clean(self.request.GET.get("year", ""), self) or present))
         if not FIRST_DAY.year <= year <= present:
@@ -42,23 +47,26 @@ class YearMixin(PageMixin):
 
     @property
     def year_label(self) -> str:
-        """「令和8年度」."""
+        """The fiscal year as an era label, such as 「令和8年度」."""
         return fiscal_year.label(self.year)
 
     @property
     def board_url(self) -> str:
-        """Of the year."""
+        """The URL of the year's safeguards board."""
         return f"{reverse('safeguard_board')}?year={self.year}"
 
     @cached_property
     def scope(self) -> Scope:
-        """The 課 that the user may see here, or the one of them that is named."""
+        """The Scope of the sections that the user may see on this page, narrowed to `?section=` if given."""
         only, named = within_reach(self.user, self.url_name), parse_pk(self.request.GET.get("section", ""))
         return Scope(self.year, self.today, only if named is None else {named} if only is None else {named} & only)
 
     @cached_property
     def section(self) -> Department:
-        """The one that is named, else the user's own, else the first. 404 where there is none."""
+        """The section named in the URL, else the user's own, else the first visible one.
+
+        Raises Http404 if there is none.
+        """
         own = self.user.department_ids_today
         found = sorted(self.scope.lines, key=lambda one: one.pk not in own)
         if not found:
@@ -67,12 +75,12 @@ class YearMixin(PageMixin):
 
     @cached_property
     def section_scope(self) -> Scope:
-        """That of `section` alone."""
+        """A Scope that covers only this view's `section`."""
         return self.scope if len(self.scope.lines) == 1 else Scope(self.year, self.today, {self.section.pk})
 
 
 class YearListView(YearMixin, ListView):
-    """A list of one fiscal year, which `?section=` narrows to a 課 with its predecessors."""
+    """A list view for one fiscal year, which `?section=` narrows to a section and its predecessors."""
 
     template_name = "safeguards/list.html"
 
@@ -81,17 +89,17 @@ class YearListView(YearMixin, ListView):
 
     def filter_section(self, rows: Any, section: Department) -> Any:
         if not isinstance(rows, QuerySet):
-            return rows  # `scope` has done it
+            return rows  # `scope` has already filtered these rows
         return rows.filter(rows.model.owned_by(with_predecessors([section.pk], day=self.today)))
 
 
 class EvidenceListView(YearListView):
-    """The lines that the board counts, unfinished ones first."""
+    """A list view of the obligations that the board counts for one duty, with the unfinished ones first."""
 
     filters = [YEAR, SECTION, SHOW]
 
     def get_lines(self) -> Sequence[Any]:
-        """Each has a `state` and a `department_id`."""
+        """Return the rows to list. Each must have a `state` and a `department_id`."""
         raise NotImplementedError
 
     @cached_property
@@ -108,7 +116,7 @@ class EvidenceListView(YearListView):
         return [line for line in rows if line.state in SHOWN.get(show, [NOT_APPLICABLE])]
 
     def department_column(self) -> Column:
-        """Under today's name."""
+        """Return a column that shows each row's department, or its successors if it has ended by the scope's day."""
         return Column("所管課", lambda line: self.scope.name_of(line.department_id), kind=ColumnKind.CHOICE)
 
 
@@ -126,7 +134,7 @@ class SafeguardFormView(ServiceFormView):
 
 
 class CancelView(SafeguardFormView):
-    """Of a row that may have come with a table."""
+    """A view that cancels a row, and offers to cancel the rows that were entered together with it."""
 
     template_name = "web/step.html"
     form_class = CancelForm

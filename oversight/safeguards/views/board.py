@@ -1,4 +1,4 @@
-"""The board, a department's page, the year's plan, and what is made from them."""
+"""Views for the safeguards board, a department's page, the year's plan, reminders, the draft report and the PDFs."""
 
 from collections import Counter
 from datetime import timedelta
@@ -41,7 +41,7 @@ _SHOWN = {"due": "対象", OVERDUE: "遅れあり", OPEN: "実施中", DONE: "�
 
 
 def _cell(duty: str, row: BoardRow) -> SafeString:
-    """Without a template: a page has three hundred."""
+    """Return the HTML of one board cell. It is built without a template, because a page has about three hundred."""
     cell = row.cells[duty]
     note = f'<span class="two">{escape(cell.note)}</span>' if cell.note else ""
     state = f'<span class="vh">（{STATE_LABELS[cell.state]}）</span>' if cell.state in (OPEN, OVERDUE) else ""
@@ -67,7 +67,10 @@ def _division(row: BoardRow) -> str:
 
 
 class BoardView(YearListView):
-    """Departments by duties. With `?duty=`, `?show=` asks about that column and not about the whole row."""
+    """The safeguards board, which lists each section's status for each duty.
+
+    With `?duty=`, the `?show=` filter applies to that duty's cell instead of the whole row.
+    """
 
     template_name = "safeguards/board.html"
     title, unit = "安全管理措置", "課"
@@ -112,7 +115,10 @@ class BoardView(YearListView):
         return [row for row in rows if self._state(row) in SHOWN[show]]
 
     def get_chips(self) -> list[dict[str, Any]]:
-        """The year has its own place, and 対象 says nothing without a duty."""
+        """Return the filter chips without the year, which is shown elsewhere.
+
+        The "applicable" (対象) chip is omitted too unless a duty is selected, because it would mean nothing.
+        """
         left_out = {self.year_label, *([] if "duty" in self.values else [self.get_chip_label("show", "due", "対象")])}
         return [chip for chip in super().get_chips() if chip["label"] not in left_out]
 
@@ -140,7 +146,7 @@ class BoardView(YearListView):
         }
 
     def _primary(self) -> StepLink | None:
-        """The next step of whoever looks."""
+        """Return the link for the page's primary button, which is the user's next step, or None if there is none."""
         plan, training = self.board.scope.plan, self.board.totals.get(Duty.TRAINING)
         if not rules.may(self.user, "plan_safeguards"):
             own = [row for row in self.visible if row.owed and not rules.may_on_all(self.user, self.url_name)]
@@ -158,7 +164,7 @@ class BoardView(YearListView):
 
 
 class DepartmentView(YearMixin, generic.TemplateView):
-    """One 課's steps of the year."""
+    """The page that lists one section's safeguards steps for a fiscal year."""
 
     template_name = "safeguards/department.html"
 
@@ -174,7 +180,7 @@ class DepartmentView(YearMixin, generic.TemplateView):
 
 
 class ReportView(YearMixin, generic.TemplateView):
-    """定期報告の下書き."""
+    """The page with the draft of the periodic report to the Commission (定期報告)."""
 
     template_name = "safeguards/report.html"
 
@@ -184,7 +190,10 @@ class ReportView(YearMixin, generic.TemplateView):
 
 
 class PaperView(YearMixin, generic.View):
-    """The 指定書 or the evidence, of the 課 that the user may see or of the one that is named."""
+    """A view that returns the designation letters (指定書) or the year's evidence as a PDF, depending on the URL name.
+
+    It covers the sections that the user may see, or only the one in `?section=`.
+    """
 
     def get(self, request: HttpRequest, year: int) -> HttpResponse:
         if not self.scope.lines:
@@ -197,7 +206,7 @@ class PaperView(YearMixin, generic.View):
 
 
 class PlanFormView(YearMixin, SafeguardFormView):
-    """A step of the year in the path."""
+    """The base view for a form that acts on the safeguards plan of the year in the URL path."""
 
     list_page = None
 
@@ -216,7 +225,11 @@ class PlanView(PlanFormView):
         return SafeguardPlan.objects.filter(fiscal_year=self.year).first() or SafeguardPlan(fiscal_year=self.year)
 
     def get_initial(self) -> dict[str, Any]:
-        """A new year proposes the last one's duties and titles, and deadlines that nobody has missed."""
+        """Return the initial values, suggesting dates for the duties that were never enabled in this plan.
+
+        A new plan also copies the previous plan's duties and titles. In the current year, suggested deadlines are in
+        the future.
+        """
         initial, last_day = super().get_initial(), fiscal_year.last_day(self.year)
         earlier = SafeguardPlan.objects.filter(fiscal_year__lt=self.year).first()
         if earlier and self.object.pk is None:
@@ -228,7 +241,7 @@ class PlanView(PlanFormView):
             "logs_from": fiscal_year.first_day(self.year) if goes_on else self.today.replace(day=1),
         }
         duties = {"handlers_due_on": "handlers", "self_check_due_on": "self_check", "logs_from": "log_review"}
-        # A duty that is switched off and on again keeps its days, and so its arrears.
+        # A duty that is disabled and enabled again keeps its dates, so what was overdue stays overdue.
         saved = list(self.object.history.values(*duties.values())) if self.object.pk else []
         return initial | {name: day for name, day in proposed.items() if not any(one[duties[name]] for one in saved)}
 

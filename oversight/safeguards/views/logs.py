@@ -1,4 +1,4 @@
-"""The cycles of each system, and the reviews."""
+"""Views for each system's log review periods and for the reviews themselves."""
 
 from typing import Any
 
@@ -59,7 +59,9 @@ class PeriodListView(EvidenceListView):
         return format_html(link, review_url(period), period.system, period.label)
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
-        """One 課's systems, for a review outside the cycle."""
+        """Add the section's systems if only one section is shown, so that a review can be recorded outside the
+        schedule.
+        """
         systems = evidence.systems(self.scope) if len(self.scope.lines) == 1 else []
         return {"systems": systems}
 
@@ -89,7 +91,7 @@ class ReviewListView(YearListView):
 
 @require_GET
 def view_logreview(request: Any, pk: int) -> HttpResponse:
-    """A review; its incident only for who may open that."""
+    """Show a log review. Its incident is linked only for users who may open it."""
     review: Any = rules.find(_REVIEWS, request.user, "view_logreview", pk=pk)
     incident = services.standing_incident(review)
     is_open = review.has_open_anomaly
@@ -122,7 +124,9 @@ class RecordReviewView(SafeguardFormView):
     opens_result = True
 
     def get_initial(self) -> dict[str, Any]:
-        """The period of the link, and the method of the last review."""
+        """Prefill the period from the query string, the method from the last review, and today's date and the user's
+        name.
+        """
         first, last = (DayParameter(name).clean(self.request.GET.get(name, ""), self) for name in ("first", "last"))
         method = self.object.reviews.standing().values_list("method", flat=True).first()
         period = {"first_day": first, "last_day": last and min(last, self.today)}

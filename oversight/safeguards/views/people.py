@@ -1,4 +1,4 @@
-"""The roster, and who has attended which course."""
+"""Views for the roster of designated staff, training courses and attendance."""
 
 from typing import Any
 
@@ -50,7 +50,7 @@ from oversight.safeguards.views.board import PlanFormView
 
 
 class RosterView(YearListView):
-    """The designations of a day; its file can be imported again."""
+    """The list of the designations in force on a day. Its export can be imported again."""
 
     template_name = "safeguards/roster.html"
     title = "責任者・担当者の名簿"
@@ -121,7 +121,10 @@ class DesignateView(YearMixin, SafeguardFormView):
         return response
 
     def form_valid(self, form: Any) -> HttpResponse:
-        """A file's rows are first shown as they would be stored, and again until its doubtful names are confirmed."""
+        """Save the designations, but first show a preview of an uploaded file's rows.
+
+        The preview is shown again until its suspicious names and staff numbers are confirmed.
+        """
         is_asking, is_fresh = form.ask_about_names(), "file" in self.request.FILES
         if not (is_fresh or is_asking):
             return super().form_valid(form)
@@ -138,7 +141,7 @@ class DesignateView(YearMixin, SafeguardFormView):
         return render(self.request, self.template_name, context, status=200 if is_fresh else 422)
 
     def get_initial(self) -> dict[str, Any]:
-        """The first 事務 of the 課 that has no handlers."""
+        """Preselect the section and its first work (事務) without handlers, if the page covers only one section."""
         if len(self.scope.lines) != 1:
             return {}
         missing = [one.name for one in evidence.works(self.scope) if not one.has_handlers]
@@ -238,7 +241,7 @@ class CancelCourseView(CourseFormView):
 
 
 class ImportAttendanceView(CourseFormView):
-    """Leads to the review that every import has."""
+    """The view that uploads a course's attendance list and continues to the standard import review."""
 
     form_class = forms.ImportAttendanceForm
     heading, submit_label = "受講記録の取込み", "内容を確認"

@@ -1,4 +1,4 @@
-"""The self-checks, and the follow-up of each 否."""
+"""Views for self-checks and for the remedies of their unmet (否) items."""
 
 from typing import Any
 
@@ -49,7 +49,10 @@ class SelfCheckListView(EvidenceListView):
 
 @require_GET
 def view_selfcheck(request: Any, pk: int) -> HttpResponse:
-    """The answers, 否 first; until the approval beside what the registers know."""
+    """Show a self-check's answers, with the unmet (否) ones first.
+
+    Until it is approved, related facts from the registers are shown beside them.
+    """
     sheet: Any = rules.find(_SHEETS, request.user, "view_selfcheck", pk=pk)
     answers, is_open = list(sheet.answers.select_related("item")), sheet.plan.self_check and not sheet.plan.closed_on
     asked = [one.item.register for one in answers if sheet.status != CheckStatus.SUBMITTED]
@@ -66,7 +69,10 @@ def view_selfcheck(request: Any, pk: int) -> HttpResponse:
 
 
 class AnswerView(SafeguardFormView):
-    """One page for all items. Its primary button saves and asks for the approval, both or neither."""
+    """The page for answering all items of a self-check.
+
+    Its primary button saves the answers and requests approval in one transaction.
+    """
 
     queryset = _SHEETS
     form_class = AnswerForm
@@ -81,7 +87,10 @@ class AnswerView(SafeguardFormView):
 
     @cached_property
     def earlier(self) -> dict[int, SelfCheckAnswer]:
-        """Last year's, by item. Of two merged departments a 否 prevails, and otherwise the later answer."""
+        """Last year's submitted answers, by item id.
+
+        If merged departments both answered an item, an unmet (否) answer wins, and otherwise the later one.
+        """
         line = with_predecessors([self.object.department_id], day=self.today)
         sheets = SelfCheck.objects.filter(department__in=line, plan__fiscal_year=self.object.plan.fiscal_year - 1)
         rows = SelfCheckAnswer.objects.filter(sheet__in=sheets.filter(status=CheckStatus.SUBMITTED))
@@ -89,7 +98,7 @@ class AnswerView(SafeguardFormView):
 
     @property
     def adopted(self) -> dict[int, SelfCheckAnswer]:
-        """Last year's answers are filled in only once the user has asked for them."""
+        """Last year's answers if the user asked to copy them with `?adopt`, otherwise an empty dict."""
         return self.earlier if "adopt" in self.request.GET else {}
 
     def compare(self, form: Any, conflict: Any) -> Any:
@@ -158,7 +167,7 @@ class RemedyListView(YearListView):
 
 @require_GET
 def view_selfcheckanswer(request: HttpRequest, pk: int) -> HttpResponse:
-    """A 否 and its remedy."""
+    """Show an unmet (否) self-check answer and its remedy."""
     user: Any = request.user
     answer = rules.find(_UNMET, user, "view_selfcheckanswer", pk=pk)
     may = rules.allowed(user, ["report_remedy", "confirm_remedy", "return_remedy", "move_remedy_due"], answer)

@@ -1,4 +1,7 @@
-"""履歴の追認 (docs/audit-trail.md): shows the links that a wrong key signed, and adopts them."""
+"""Lists the audit trail links that were signed with a wrong key, and adopts them as valid (履歴の追認).
+
+See docs/audit-trail.md.
+"""
 
 from argparse import ArgumentParser
 from typing import Any
@@ -17,7 +20,10 @@ SHOWN = 200
 
 
 class Command(ProjectCommand):
-    """Exit codes: 0 listed or adopted, 1 refused, 2 wrong call."""
+    """The command that lists or adopts audit trail links signed with a wrong key. It writes only if --key is given.
+
+    Exit codes: 0 listed or adopted, 1 rejected, 2 usage error.
+    """
 
     help = (
         "このシステムのものではない鍵で署名された履歴を示します。"
@@ -25,14 +31,12 @@ class Command(ProjectCommand):
     )
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """Without --key nothing is written."""
         parser.add_argument("--key", help="追認する履歴に署名した鍵の名前（一覧に表示されます）")
         parser.add_argument(
             "--reason", default="", help="追認の理由。履歴に残り、監査と個人情報保護の担当課に通知されます"
         )
 
     def handle(self, *args: Any, key: str | None, reason: str, **options: Any) -> None:
-        """List, or adopt."""
         keys.require_history_key()
         if key is None:
             self._list()

@@ -1,4 +1,4 @@
-"""What differs between the registers: the rows and the fields of an entry.
+"""Defines, for each register, the rows and fields that make up an entry's change history.
 
 Each module subclasses `base.RegisterEntry`.
 """

@@ -1,4 +1,4 @@
-"""業務登録."""
+"""Defines the rows and fields of the change history of an activity registration (業務登録)."""
 
 from datetime import date
 
@@ -24,7 +24,7 @@ class ActivityEntry(FiledEntry[ActivityVersion]):
     declared = ACTIVITY_FIELDS
 
     def __init__(self, pk: int, reader: User) -> None:
-        # Few activities have these, so the query of the versions says which are worth reading.
+        # Few activities have these rows, so the versions query also checks which of them exist and need reading.
         self._rare_parts = {
             "has_forms": CollectingForm.history.filter(version__activity=pk),
             "has_transfers": ActivityTransfer.history.filter(activity=pk),

@@ -1,4 +1,4 @@
-"""What the history needs to know of an entry."""
+"""Defines the interface through which the change history reads a register entry."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
@@ -24,18 +24,21 @@ class PageLink:
 
 @dataclass(frozen=True)
 class Comment:
-    """A reviewer's comment that went back with a return."""
+    """A reviewer's comment that was sent to the department when a filing was returned."""
 
-    version: int | None  # None on another sheet of the same filing
+    version: int | None  # None if the comment is on another sheet of the same filing
     place: str  # a field's name or a cell's key
     text: str
     written: Write
-    answers: list[Write] = field(default_factory=list)  # a reply, or the mark that a correction left
-    fields: frozenset[str] = frozenset()  # those that the question of its place fills
+    answers: list[Write] = field(default_factory=list)  # replies, and the writes that marked the comment as corrected
+    fields: frozenset[str] = frozenset()  # the fields that are filled by the question in `place`
 
 
 class RegisterEntry[Version: VersionModel](ABC):
-    """`versions` are those that the reader may see."""
+    """The base class that gives the change history access to one register entry's rows, fields and sheet.
+
+    `versions` contains only the versions that the reader may see.
+    """
 
     register_name: str
     list_page: str
@@ -45,29 +48,32 @@ class RegisterEntry[Version: VersionModel](ABC):
 
     @abstractmethod
     def histories(self) -> list[QuerySet]:
-        """Return the history of all its rows, that of the versions first."""
+        """Return the history querysets of all the entry's rows, with that of its versions first."""
 
     @abstractmethod
     def fields(self, shown: Version) -> list[TracedField]:
-        """Return its fields, with the cells that they have on the sheet of `shown`."""
+        """Return the entry's traced fields, each with its cell on the sheet of the version `shown`."""
 
     @abstractmethod
     def content_url(self, version: Version) -> str:
-        """Return the URL of 記録の内容."""
+        """Return the URL of the page that shows the version's content (記録の内容)."""
 
     @abstractmethod
     def sheet(self, version: Version, today: date) -> SheetCells | None:
-        """Return None for a version that is older than the form. Raises NoLayout."""
+        """Return the cells of the version's printed sheet, or None if the version predates the form.
+
+        Raises NoLayout.
+        """
 
     @abstractmethod
     def comments(self) -> list[Comment]:
-        """Return those that the reader may see."""
+        """Return the review comments on the entry that the reader may see."""
 
     def title(self, version: Version) -> str:
         return str(version)
 
     def requests(self, actions: set[str]) -> list[Request]:
-        """Return the requests behind those `actions` that its history has."""
+        """Return the approved requests, such as plan changes, behind the `actions` found in the entry's history."""
         if actions.isdisjoint(PLAN_ACCEPTANCES):
             return []
         key = timeline_of(self.versions[0]).key(self.versions[0])

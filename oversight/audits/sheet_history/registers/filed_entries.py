@@ -1,4 +1,4 @@
-"""What activities and files have in common."""
+"""Contains the change history code that activities and personal files share."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -51,8 +51,8 @@ class FiledEntry[Filed: FiledVersion](RegisterEntry[Filed]):
 
     def comments(self) -> list[Comment]:
         sent: list[Comment] = []
-        latest: dict[int, Comment] = {}  # up to 0.8.0, a later return reused the row
-        written: dict[int, Write] = {}  # during the review, before the return told it
+        latest: dict[int, Comment] = {}  # releases up to 0.8.0 reused the row for a later return
+        written: dict[int, Write] = {}  # writes made during the review, before the return sent the comment
         for write in read_writes(CellComment.history.filter(**{f"{self.comment_column}__in": self._readable})):
             row = write.row
             if isinstance(row, CellComment) and row.state == CommentState.UNDER_REVIEW:
@@ -67,13 +67,17 @@ class FiledEntry[Filed: FiledVersion](RegisterEntry[Filed]):
         return sent
 
     def _filled_by(self, key: str) -> frozenset[str]:
-        """A comment on an answer that is not printed goes by its question. 保有の方法 also writes 記録の媒体."""
+        """Return the names of the fields that the question `key` fills.
+
+        A comment on an unprinted answer is stored under its question. The question on how data is kept (保有の方法)
+        also fills the media field (記録の媒体).
+        """
         names = {field.name for field in self.declared if field.question == key}
         return frozenset(names | {"media"} if key == "keeping" else names)
 
 
 def declared_columns(model: type[Model], declared: Sequence[EntryField]) -> Iterator[TracedField]:
-    """Yield those of an activity's or a file's fields that are columns of its version."""
+    """Yield a TracedField for each declared field that is a database column of `model`."""
     columns = {field.name for field in model._meta.concrete_fields}
     for field in declared:
         if field.name in columns:

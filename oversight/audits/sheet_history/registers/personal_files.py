@@ -1,4 +1,4 @@
-"""個人情報ファイル."""
+"""Defines the rows and fields of the change history of a personal information file (個人情報ファイル)."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -56,7 +56,11 @@ class FileEntry(FiledEntry[PersonalFileVersion]):
 
 
 def _columns_as_printed(shown: PersonalFileVersion) -> Iterator[TracedField]:
-    """The 単票 does not print a withheld part, so its author is not the author of that cell."""
+    """Yield the file's traced columns, each mapped to the cell in which the sheet of `shown` prints it.
+
+    The public file entry (単票) does not print a withheld part, so that part gets no cell and its author is not
+    credited there.
+    """
     for field in declared_columns(PersonalFileVersion, FILE_FIELDS):
         if field.name in shown.withheld_parts:
             yield replace(field, name=f"internal_{field.name}", label=f"{field.label}（庁内限り）", cell="")
@@ -77,7 +81,10 @@ def _activities(snapshot: Snapshot) -> str:
 
 
 def _newest_count(snapshot: Snapshot) -> str:
-    """An undecided change shows the count that it holds."""
+    """Return the file's latest count of persons as text, or "" if there is none.
+
+    A version that is not accepted yet shows its own undated count instead.
+    """
     counts = snapshot.rows_of(FileCount)
     own = [count for count in counts if count.version_id == snapshot.version.pk]
     starts: dict[int | None, date | None] = {row.pk: row.valid_from for row in snapshot.rows_of(PersonalFileVersion)}

@@ -1,4 +1,4 @@
-"""The four 記録票."""
+"""Defines the rows and fields of the change history of the four kinds of record (記録票)."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -24,14 +24,17 @@ from registry.records.models.parts import WithPeriod
 from registry.records.register.services.revisions import START_FIELDS
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind
 
-# The cell that prints the council's decision, where that is not 根拠.
+# The cell that prints the council's decision, for the kinds that do not print it under the ground (根拠).
 _DECISION_CELLS = {LINKAGE.code: "linked_on", OUTSOURCING.code: "council_date"}
-# A change begins without the last one's day, and a renewal without the last contract's number and signature.
+# A change does not copy the previous change date, and a renewal does not copy the contract number or signing date.
 _OF_EACH_VERSION = ("changed_on", "contract_number", "clauses_signed_on")
 
 
 class RecordEntry(RegisterEntry[RecordVersion]):
-    """The versions come from `records.register.record_history.visible_versions`."""
+    """The change history's access to one record (記録票).
+
+    `versions` must come from `records.register.record_history.visible_versions`.
+    """
 
     def __init__(self, kind: RecordKind, versions: Sequence[RecordVersion], reader: User) -> None:
         super().__init__(versions)
@@ -124,7 +127,7 @@ class RecordEntry(RegisterEntry[RecordVersion]):
 
 
 def _reviewed_for(reader: User, proposals: set[int]) -> set[int]:
-    """Return those of the keys whose review `reader` may read."""
+    """Return the ids in `proposals` whose review comments `reader` may read."""
     if rules.may_on_all(reader, "read_cell_comments"):
         return proposals
     rows = rules.permitted(Proposal.objects.filter(pk__in=proposals), reader, "read_cell_comments")

@@ -1,4 +1,4 @@
-"""The board of the safeguards as data (docs/commands.md)."""
+"""Prints the safeguards board as JSON or as a table (docs/commands.md)."""
 
 import json
 from argparse import ArgumentParser
@@ -17,17 +17,19 @@ USAGE = 2
 
 
 class Command(ProjectCommand):
-    """Exit codes: 0 done, also where a 課 is behind; 2 wrong call."""
+    """The command that prints each section's safeguards status for a fiscal year.
+
+    Exit codes: 0 success, even if a section is behind; 2 usage error.
+    """
 
     help = "年度の安全管理措置の実施状況を、課ごとに示します（docs/commands.md）。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The options of docs/commands.md."""
         parser.add_argument("year", metavar="YEAR", help="年度の始まる年（令和8年度は 2026）")
         parser.add_argument("--format", choices=["json", "table"], default="json", help="出力形式（初期値: json）")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """The 課 are in the order of the organisation."""
+        """Print the year's board, with the sections in organizational order."""
         today = timezone.localdate()
         year, error = requested_year(str(options["year"]), today)
         if year is None:

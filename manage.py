@@ -1,5 +1,5 @@
 #!/usr/bin/env python
-"""Runs Django's and the project's commands; `bin/manage` calls it inside the environment."""
+"""Runs Django's and the project's management commands. `bin/manage` calls it inside the virtual environment."""
 
 import sys
 

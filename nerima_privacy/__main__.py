@@ -1,4 +1,4 @@
-"""`python -m nerima_privacy` is the command `nerima-privacy`."""
+"""Lets `python -m nerima_privacy` run the `nerima-privacy` command."""
 
 from nerima_privacy.cli import main
 

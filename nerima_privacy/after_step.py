@@ -1,4 +1,7 @@
-"""What follows a step, on whichever page it was taken. A base view would miss the function views and the admin."""
+"""Middleware that runs follow-up work after any view, such as marking notices read and updating the menu count.
+
+It is middleware because a base view would miss the function views and the admin.
+"""
 
 import logging
 from dataclasses import dataclass
@@ -23,16 +26,19 @@ class AnsweredRequest:
     request: HttpRequest
     response: HttpResponse
     writes: RequestWrites
-    date_sentences: list[str]  # which day was taken for each date without a year
+    date_sentences: list[str]  # messages saying how each date entered without a year was interpreted
 
     @property
     def leads_on(self) -> bool:
-        """A form that is taken leads on, and one that is refused comes back."""
+        """Whether the response is a redirect, which for a form means that it was accepted."""
         return self.response.has_header("Location") or self.response.has_header("HX-Redirect")
 
 
 class AfterStepMiddleware(Middleware):
-    """Makes the calls of `FOLLOW_UPS` in turn. The step is saved already, so one that fails is only logged."""
+    """Middleware that calls each of `FOLLOW_UPS` after the view.
+
+    The view's work is already saved, so a follow-up that fails is only logged.
+    """
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         date_sentences: list[str] = []
@@ -56,7 +62,10 @@ def store_menu_count(answered: AnsweredRequest) -> None:
 
 
 def lapse_approvals(answered: AnsweredRequest) -> None:
-    """Whether any paper is submitted is read with the user, so most requests cost no query."""
+    """After a successful POST, void the approvals of documents whose facts have changed.
+
+    Whether any document is submitted for approval is loaded with the user, so most requests need no query.
+    """
     is_write = answered.request.method == "POST" and answered.response.status_code < 400
     if is_write and getattr(answered.request.user, "has_submitted_papers", False):
         lapse_changed_approvals()
@@ -73,7 +82,10 @@ def announce_copies(answered: AnsweredRequest) -> None:
 
 
 def echo_dates(answered: AnsweredRequest) -> None:
-    """Without JavaScript there is no echo beside the field, unless the form is refused."""
+    """After an accepted form, show a message that says how dates without a year were interpreted.
+
+    Without JavaScript, that is otherwise shown beside the field only when the form is rejected.
+    """
     if answered.date_sentences and answered.request.method == "POST" and answered.leads_on:
         messages.info(answered.request, "".join(dict.fromkeys(answered.date_sentences)))
 

@@ -1,4 +1,4 @@
-"""The command `nerima-privacy`. The scripts in bin/ and manage.py call the same functions."""
+"""Implements the `nerima-privacy` command. The scripts in bin/ and manage.py call the same functions."""
 
 import gc
 import io
@@ -33,7 +33,7 @@ WRONG_CALL = 2
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """Run the subcommand that `arguments` name; by default those of the process."""
+    """Run the subcommand given in `arguments`, which default to the process's command line."""
     match list(sys.argv[1:] if arguments is None else arguments):
         case ["serve"]:
             serve()
@@ -71,14 +71,20 @@ def serve(option: str = "") -> None:
 
 
 def _ignore_current_folder() -> None:
-    """For the interpreters that this one starts (large prints), which hold the keys too."""
+    """Keep the current directory off the import path of child Python processes.
+
+    Those processes, such as the ones for large print jobs, also have the keys.
+    """
     os.environ["PYTHONSAFEPATH"] = "1"
     if not paths.IS_INSTALLED:
         os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, [str(paths.BASE_DIR), os.environ.get("PYTHONPATH")]))
 
 
 def _use_utf8() -> None:
-    """Under an ASCII locale, as cron may give, Japanese arguments, file names and output must still work."""
+    """Switch to UTF-8 under an ASCII locale such as cron's, re-executing the process if necessary.
+
+    Japanese arguments, file names and output would otherwise fail.
+    """
     if sys.getfilesystemencoding() == "ascii" and os.environ.get("PYTHONUTF8") != "1":
         os.execve(sys.executable, [sys.executable, *sys.orig_argv[1:]], os.environ | {"PYTHONUTF8": "1"})  # noqa: S606 (this very program)
     for stream in (sys.stdout, sys.stderr):
@@ -88,7 +94,7 @@ def _use_utf8() -> None:
 
 def manage(argv: list[str]) -> None:
     """Run a management command; `argv` as Django takes it, with the program's name first."""
-    if argv[1:] == ["version"] or "--version" in argv[1:3]:  # Django would print its own
+    if argv[1:] == ["version"] or "--version" in argv[1:3]:  # Django would print its own version.
         print(paths.NAME, version())
         return
     _ignore_current_folder()
@@ -96,8 +102,8 @@ def manage(argv: list[str]) -> None:
     if argv[1:2] == ["backup"] and not {"-h", "--help", "--version"} & {*argv}:
         crash_markers.begin(
             paths.var_dir() / crash_markers.BACKUP
-        )  # before settings and arguments, which may be the fault
-    # What a start imports stays alive, so collecting garbage meanwhile only costs time.
+        )  # mark before loading settings and parsing arguments, which may fail
+    # Objects imported at startup stay alive, so collecting garbage during startup only costs time.
     gc.disable()
     import django
     from django.core.exceptions import ImproperlyConfigured
@@ -105,7 +111,7 @@ def manage(argv: list[str]) -> None:
 
     from nerima_core.common import temp_files
 
-    # With the keys of the ward's server a command must never work as on one's own machine, which makes keys of its own.
+    # If the server's keys are in the environment, never default to the development settings, which generate their own.
     usual = "production" if "HISTORY_KEY" in os.environ else "dev"
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", f"nerima_privacy.settings.{usual}")
     try:
@@ -140,7 +146,7 @@ def _lacks_tables() -> bool:
 
     try:
         return not schema_version.is_migrated()
-    except Error:  # the database does not answer at all, which the first error says
+    except Error:  # the database is unreachable, which the original error already reports
         return False
 
 

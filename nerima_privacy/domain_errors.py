@@ -1,4 +1,4 @@
-"""The response to a refusal that a view has let through."""
+"""Middleware that turns a domain error that a view did not handle into an HTTP response."""
 
 import logging
 
@@ -18,9 +18,10 @@ logger = logging.getLogger("home.middleware")  # the released name: log collecto
 
 
 class DomainErrorMiddleware(Middleware):
-    """409 with the refusal's Japanese message, 422 for a missing 決裁 on paper, and 503 while nothing can be written.
+    """Middleware that responds to an unhandled DomainError with a 409 page showing its Japanese message.
 
-    A view that fails on a stored layout's wording gets a 409 that names the part. A lack of permission stays 403.
+    A missing approval (決裁) on paper gives 422, and a database that cannot be written gives 503. A view that fails on
+    a stored layout's text gives a 409 that names the part. A permission error stays 403.
     """
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
@@ -28,7 +29,7 @@ class DomainErrorMiddleware(Middleware):
             return self.get_response(request)
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
-        """None leaves any other fault to Django."""
+        """Return the response for a known exception, or None to let Django handle any other."""
         if response := unavailable(request, exception):
             logger.warning("could not write to the database")
             return response

@@ -1,4 +1,4 @@
-"""Where the program's own files and its data are, in a checkout and in an installed package."""
+"""Locates the program's own files and its data directory, in both a checkout and an installed package."""
 
 import os
 import tomllib
@@ -10,12 +10,12 @@ _PACKAGE = Path(__file__).resolve().parent
 # The wheel carries templates, static files, fixtures and the manual in this folder (pyproject.toml).
 IS_INSTALLED = (_PACKAGE / "data").is_dir()
 BASE_DIR = _PACKAGE / "data" if IS_INSTALLED else _PACKAGE.parent
-# What messages put before `manage`, `serve` or `restore`.
+# The prefix that messages put before `manage`, `serve` or `restore`.
 COMMAND_PREFIX = f"{NAME} " if IS_INSTALLED else "bin/"
 
 
 def version() -> str:
-    """The release's number, as pyproject.toml gives it."""
+    """Return the release's version number, from the package metadata or pyproject.toml."""
     if IS_INSTALLED:
         from importlib import metadata
 
@@ -24,7 +24,9 @@ def version() -> str:
 
 
 def default_var_dir() -> Path:
-    """`var/` of a checkout; when installed, the user's data folder (XDG Base Directory Specification)."""
+    """Return the default data directory: `var/` in a checkout, or one in the user's XDG data directory
+    when installed.
+    """
     if not IS_INSTALLED:
         return BASE_DIR / "var"
     data_home = Path(os.environ.get("XDG_DATA_HOME", ""))
@@ -32,5 +34,5 @@ def default_var_dir() -> Path:
 
 
 def var_dir() -> Path:
-    """The folder of the database, the stored files and the generated keys."""
+    """Return the directory for the database, the stored files and the generated keys: `$VAR_DIR`, or the default."""
     return Path(os.environ.get("VAR_DIR") or default_var_dir())

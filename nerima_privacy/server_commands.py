@@ -1,4 +1,4 @@
-"""The subcommands of `nerima-privacy` for root on a server. They work before there are settings or a database."""
+"""The `nerima-privacy` subcommands that root runs on a server. They work before any settings or database exist."""
 
 import os
 import pwd
@@ -13,12 +13,12 @@ from nerima_privacy.operations.deployment import variables
 from nerima_privacy.operations.deployment.system_files import EXAMPLE_HOST, NGINX, SystemFiles
 
 FILES = SystemFiles(paths.BASE_DIR, paths.IS_INSTALLED)
-# Of the caller's variables; anything else in root's shell would be a setting that the service does not have.
+# Pass on only these of the caller's variables. Any other would be a setting that the service does not have.
 _PASSED_ON = ("TERM", "PGPASSWORD", "DATABASE_URL")
 
 
 def run(arguments: Sequence[str]) -> None:
-    """Exit status 2 for a wrong call, 1 for a refusal."""
+    """Run the server subcommand given in `arguments`. Exits with status 2 for a usage error and 1 for other errors."""
     options = _parser().parse_args(arguments)
     try:
         options.run(options)
@@ -95,7 +95,7 @@ def _as_service(options: Namespace) -> None:
     except KeyError:
         sys.exit(f"利用者 {name} がいません。useradd --system {name} で作成してください。")
     passed = {key: os.environ[key] for key in _PASSED_ON if key in os.environ}
-    if "DATABASE_URL" in passed:  # the role that owns the tables, where another one serves
+    if "DATABASE_URL" in passed:  # lets the caller use the role that owns the tables, if the service uses another
         print(f"{path} ではなく、このシェルの DATABASE_URL を使います。", file=sys.stderr, flush=True)
     usual = {"PATH": "/usr/local/bin:/usr/bin:/bin", "LANG": "C.UTF-8", "HOME": given.get("VAR_DIR", "/")}
     os.initgroups(name, user.pw_gid)

@@ -1,4 +1,7 @@
-"""The desk at 決定 and its preview: as many queries with 100 documents as with 2."""
+"""Checks that a request's case page and its preview run as many queries for 100 documents as for 2.
+
+Both are opened at the decision step (決定).
+"""
 
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -20,14 +23,17 @@ FEW, MANY, MOST_QUERIES = 2, 100, 60
 
 
 def desk_lines(ward: BenchWard) -> Iterator[Line]:
-    """With many documents (value) and with few (floor)."""
+    """Yield the query counts of the case page and its preview, with many documents (value) and with few (floor)."""
     few, many = ([statements(call) for call in visit(ward.office, count)] for count in (FEW, MANY))
     for name, *counts in zip(("決定の画面", "決定通知書のプレビュー"), many, few, strict=True):
         yield counted(name, *counts, most=MOST_QUERIES)
 
 
 def visit(office: User, documents: int) -> list[Callable[[], object]]:
-    """The page and the preview of a new request with a withheld part in each document."""
+    """Create a disclosure request with that many documents, and return callables that open its page and its preview.
+
+    Each document has a withheld part.
+    """
     case = receive_sample(TEXTS, timezone.localdate())
     held = [Held("同席者の氏名", "親族の氏名であるため。", grounds_of(case).first())]
     found = [Found(f"測定用の記録{number}", 2, held) for number in range(documents)]
@@ -35,5 +41,6 @@ def visit(office: User, documents: int) -> list[Callable[[], object]]:
     visitor, step = Visitor(office), reverse("decide_request", args=[case.pk])
     url = reverse("advance_request", args=[case.pk], query={"step": step})
     preview = partial(visitor.post, url, {"kind": OutcomeKind.PARTIAL, "preview": 1}, step=step)
-    preview()  # logs the look; and the first POST after a write compares other requests' submitted papers
+    # Warm up: this logs the access, and the first POST after a write rechecks other requests' submitted documents.
+    preview()
     return [visitor.getter(case.get_absolute_url()), preview]

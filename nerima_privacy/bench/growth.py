@@ -1,4 +1,4 @@
-"""How pages and the move to PostgreSQL grow from 500 rows a register to those of the run."""
+"""Measures how page times and the move to PostgreSQL grow from 500 rows per register to the benchmark's full size."""
 
 import os
 import shutil
@@ -21,12 +21,15 @@ from nerima_privacy.bench.visitors import Visitor
 FEW = 500
 ROUNDS, IMPORT_ROUNDS = 15, 3
 TO_FEW, MEMORY_TO_FEW = 2.0, 1.5
-_MOST_MOVED = 10_000  # rows a register; more would take an hour
+_MOST_MOVED = 10_000  # rows per register; more would take an hour
 
 
 @dataclass(frozen=True)
 class Sample:
-    """What was measured at one size; `move` only on SQLite."""
+    """The measurements taken at one database size.
+
+    `move` is the cost of moving to PostgreSQL. It is None unless the database is SQLite and the run is small enough.
+    """
 
     rows: int
     times: dict[str, list[float]]
@@ -34,11 +37,11 @@ class Sample:
 
 
 def sample(ward: BenchWard, rows: int, *, of_run: int) -> Sample:
-    """Measure the database as it is now, with `rows` a register."""
+    """Time the pages and the move to PostgreSQL on the current database, which has `rows` rows per register."""
     office, rounds = Visitor(ward.office), min(ROUNDS, ward.most_rounds)
     pages = {"情報の流れ": "flow_map", "はじめの画面（情報公開課）": "home", "期限の暦": "due_calendar"}
     times = {name: _warm(partial(office.get, reverse(page)), rounds) for name, page in pages.items()}
-    # A day that nobody has asked for is grouped anew, as today is after a change.
+    # A date that was never requested is not cached, just as today's map is not after a change.
     days = (f"{reverse('flow_map')}?as_of=2025-01-{day:02}" for day in range(1, 32))
     times["情報の流れ（変更後の初回）"] = _warm(lambda: office.get(next(days)), rounds)
     times["会議要録の取込み"] = [councils.import_time() for _ in range(min(IMPORT_ROUNDS, rounds))]
@@ -46,7 +49,10 @@ def sample(ward: BenchWard, rows: int, *, of_run: int) -> Sample:
 
 
 def growth_lines(few: Sample, many: Sample) -> Iterator[Line]:
-    """The two sides are minutes apart, so these lines need a quiet machine."""
+    """Yield benchmark lines that compare the large sample with the small one.
+
+    The samples are taken minutes apart, so the results are reliable only on an idle machine.
+    """
     for name, times in many.times.items():
         yield line(f"{name}／{few.rows}件のとき", times, few.times[name], target=TO_FEW)
     if few.move and many.move:
@@ -62,7 +68,10 @@ def _warm(call: Callable[[], object], rounds: int) -> list[float]:
 
 
 def _move() -> Usage:
-    """Into a throw-away cluster, with the run's own folder as VAR_DIR: verifying writes the trail's anchor there."""
+    """Measure moving the database into a temporary PostgreSQL cluster.
+
+    VAR_DIR is set to the run's own directory, because verification writes the audit trail's anchor there.
+    """
     storages: Any = settings.STORAGES
     folder = Path(storages["files"]["OPTIONS"]["location"]).parent
     for path in settings.KEY_FILES.values():

@@ -1,4 +1,4 @@
-"""How long others wait while a real worker does a long job: a clerk's save, and a mail (`bench --jobs`)."""
+"""Measures how long a clerk's save and an email are delayed while a real worker runs a long job (`bench --jobs`)."""
 
 import tempfile
 import time
@@ -51,7 +51,10 @@ NOTE = "測定用"
 
 
 def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
-    """Measure with twice `row_count` entries, and with a year's requests or `row_count` if that is less."""
+    """Yield benchmark lines for the delays during a disposal job, a bulk entry update and, if available, OCR.
+
+    Uses twice `row_count` file entries, and a year's disclosure requests or `row_count` if that is fewer.
+    """
     ward = rows.load(most_rounds)
     _add_expired_requests(min(row_count, REQUESTS_A_YEAR))
     _add_outdated_files(2 * row_count)
@@ -66,7 +69,10 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
 
 @contextmanager
 def _worker() -> Iterator[None]:
-    """Run `db_worker`. It is forked, so it has the bench's database, and it mails to nobody."""
+    """Run `db_worker` for the duration of the block.
+
+    It is forked, so it uses the benchmark's database. It sends no mail.
+    """
     worker = Keeper(partial(call_command, "db_worker", reload=False))
     with (
         tempfile.TemporaryDirectory(prefix="bench-") as folder,
@@ -106,7 +112,7 @@ def _mail_line(ward: rows.BenchWard) -> Line:
     job = Job.objects.latest("pk")
     _await_start(job)
     times = [milliseconds(_send_mail) for _ in range(MAILS)]
-    jobs.cancel(job, actor=ward.office)  # raises if the reading is over, in which case the times would prove nothing
+    jobs.cancel(job, actor=ward.office)  # raises if the OCR job has ended, as the times would then prove nothing
     return line(f"原本の読取りの間のメール：最長／{LONGEST_MAIL:,}ミリ秒", [max(times)], [LONGEST_MAIL], target=1.0)
 
 
@@ -155,7 +161,9 @@ def _start_disposal(ward: rows.BenchWard) -> Job:
 
 @transaction.atomic
 def _add_outdated_files(count: int) -> None:
-    """Add published files to all departments, then move their counter."""
+    """Add `count` published files across the sections, then change the request counter (窓口) so that they are
+    outdated.
+    """
     today = timezone.localdate()
     since = today - timedelta(days=1)
     policy = FilePolicy.objects.as_of(today).first() or FilePolicy(publishes_small=False, basis=NOTE)

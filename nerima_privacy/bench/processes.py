@@ -1,4 +1,4 @@
-"""Time and peak memory of a command that runs in processes of its own."""
+"""Measures the time and peak memory of a command that runs in separate processes."""
 
 import subprocess
 import sys
@@ -8,7 +8,7 @@ from typing import NamedTuple
 from django.conf import settings
 
 MANAGE = (sys.executable, str(settings.BASE_DIR / "manage.py"))
-# A small process in between: a child's peak counts the memory of whoever started it.
+# Start the command from a small intermediate process, because a child's peak includes its parent's memory.
 _WATCH = """
 import os, resource, subprocess, sys, time
 begun = time.perf_counter()
@@ -18,14 +18,17 @@ print((time.perf_counter() - begun) * 1000, resource.getrusage(resource.RUSAGE_C
 
 
 class Usage(NamedTuple):
-    """`megabytes` is the peak of the largest process."""
+    """A command's elapsed time, and the peak memory of its largest process."""
 
     milliseconds: float
     megabytes: float
 
 
 def usage(command: Sequence[str], *, inside: Sequence[str] = (), environment: Mapping[str, str] | None = None) -> Usage:
-    """Run `command`, whose `$NAME`s are expanded; `inside` is a wrapper that is not measured."""
+    """Run `command`, expanding `$NAME` variables in it, and return its elapsed time and peak memory.
+
+    `inside` is a wrapper command that is not measured.
+    """
     watched = [*inside, sys.executable, "-c", _WATCH, *command]
     done = subprocess.run(watched, env=environment, check=True, stdout=subprocess.PIPE, text=True)  # noqa: S603
     return Usage(*map(float, done.stdout.split()))

@@ -1,4 +1,7 @@
-"""交付用の写し: `redaction_check --flatten` against pdftoppm alone, and its memory for 10 and 100 pages."""
+"""Benchmarks making the copy for release (交付用の写し) with `redaction_check --flatten`.
+
+Its time is compared with pdftoppm alone, and its memory for 100 pages with that for 10.
+"""
 
 import tempfile
 from collections.abc import Iterator
@@ -14,13 +17,16 @@ TO_PDFTOPPM, TO_FEW_PAGES = 1.5, 1.1
 
 
 def document(pages: int) -> bytes:
-    """A PDF of so many full pages of text."""
+    """Return a PDF with the given number of full pages of text."""
     sheets = [f'<article class="sheet"><p>{page}</p>{f"<p>{FILLER}</p>" * 2}</article>' for page in range(pages)]
     return pdf.lay_out(sheets, title="").document.write_pdf()
 
 
 def flatten_lines(ward: BenchWard) -> Iterator[Line]:
-    """Whole processes on both sides, start-up included."""
+    """Yield benchmark lines for flattening a PDF: time against pdftoppm, and memory against a short PDF.
+
+    Both sides are measured as whole processes, including startup.
+    """
     from nerima_core.files.redaction.flattening import PDFTOPPM
 
     few, many = (1, 2) if ward.most_rounds == 1 else (FEW_PAGES, PAGES)

@@ -1,6 +1,7 @@
-"""墨塗り: burning in and comparing against pdftoppm, with size and memory, and reading a scan against the bare OCR.
+"""Benchmarks redaction (墨塗り): burning in against pdftoppm, with size and memory, and reading a scan against plain
+OCR.
 
-Whole processes on both sides, start-up included. Each calls one of the functions below.
+Both sides are measured as whole processes, including startup. The child processes call `burn`, `read` and `bare_ocr`.
 """
 
 import tempfile
@@ -25,7 +26,10 @@ BOXES = [Box(80, top, 240, top + 12) for top in range(100, 700, 60)]
 
 
 def burn_lines(ward: BenchWard) -> Iterator[Line]:
-    """Ten boxes on each page, which is compared with its original to choose its tone."""
+    """Yield benchmark lines for burning in redactions: time, file size, memory, and the time to check the copy.
+
+    Each page gets ten boxes, and is compared with its original to choose its tone.
+    """
     from nerima_core.files.redaction.flattening import PDFTOPPM
     from nerima_privacy.bench.redaction import FEW_PAGES, PAGES, document
 
@@ -49,7 +53,10 @@ def burn_lines(ward: BenchWard) -> Iterator[Line]:
 
 
 def reading_lines(ward: BenchWard) -> Iterator[Line]:
-    """With the extra `suggest` only. The bare OCR has the same models and settings, and is given its pictures."""
+    """Yield a benchmark line that compares reading a scanned page with plain OCR, if the `suggest` extra is installed.
+
+    The plain OCR uses the same models and settings, and is given ready-made images.
+    """
     from nerima_privacy.bench.redaction import document
 
     if not page_reader.has_ocr():
@@ -68,12 +75,12 @@ def reading_lines(ward: BenchWard) -> Iterator[Line]:
 
 
 def burn(source: Path, copy: Path) -> None:
-    """All pages of the file."""
+    """Burn the benchmark's redaction boxes into every page of the PDF `source`, and write the result to `copy`."""
     copy.write_bytes(burnt(source.read_bytes(), BOXES))
 
 
 def read(scan: Path) -> None:
-    """All pages of the file."""
+    """Read the text of every page of the scanned PDF. Raises RuntimeError if a page yields none."""
     content = scan.read_bytes()
     pages = page_reader.read_pages(content, range(1, len(originals.page_sizes(content)) + 1))
     if not all(page.characters for page in pages):
@@ -81,7 +88,7 @@ def read(scan: Path) -> None:
 
 
 def bare_ocr(*pictures: Path) -> None:
-    """RapidOCR's own call, finding lines at the same scale."""
+    """Run RapidOCR directly on the images as a baseline, detecting lines at the same scale as the application."""
     from nerima_core.files.redaction_engine import ocr
 
     engine = ocr.engine()

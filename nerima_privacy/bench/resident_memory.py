@@ -1,4 +1,4 @@
-"""The resident memory of this process and all its descendants, as Linux reports it."""
+"""Samples the resident memory of this process and all its descendants, as Linux reports it."""
 
 import os
 from collections import defaultdict
@@ -15,7 +15,10 @@ _RESIDENT_PAGES = 21
 
 @contextmanager
 def sampled() -> Iterator[list[float]]:
-    """Collect samples in megabytes while the block runs. Pages that processes share count for each of them."""
+    """Yield a list that collects the process tree's resident memory, in megabytes, while the block runs.
+
+    Shared memory pages are counted once for each process.
+    """
     samples = [_megabytes()]
     ended = Event()
 
@@ -36,7 +39,7 @@ def _megabytes() -> float:
     children = defaultdict(list)
     pages = {}
     for process in filter(str.isdecimal, os.listdir("/proc")):
-        with suppress(OSError):  # it has just ended
+        with suppress(OSError):  # the process has just ended
             fields = Path("/proc", process, "stat").read_bytes().rpartition(b")")[2].split()
             children[int(fields[_PARENT])].append(int(process))
             pages[int(process)] = int(fields[_RESIDENT_PAGES])

@@ -1,4 +1,6 @@
-"""The board of the safeguards with 200 課 and 10,000 persons, against the plain admin's list of the persons."""
+"""Benchmarks the safeguards board with 200 sections and 10,000 people against a plain Django admin list
+of the people.
+"""
 
 import uuid
 from collections.abc import Iterator
@@ -30,7 +32,10 @@ ROUNDS, TO_ADMIN, MOST = 15, 3.0, 32
 
 
 def board_lines(ward: BenchWard, row_count: int) -> Iterator[Line]:
-    """Last in a run, because it adds departments. A run of under 500 rows has fewer persons."""
+    """Yield benchmark lines for the safeguards board's time and query count.
+
+    Must run last, because it adds departments. A run with under 500 rows uses fewer people.
+    """
     today, rounds = timezone.localdate(), min(ROUNDS, ward.most_rounds)
     plan, persons = _plan(), min(PERSONS, row_count * A_ROW)
     anew = partial(read_board, plan.fiscal_year, today)
@@ -59,7 +64,10 @@ def _plan() -> SafeguardPlan:
 
 @transaction.atomic
 def _add(plan: SafeguardPlan, places: range) -> None:
-    """A 課 for each, with a system, a self-check and 50 persons, of whom nine in ten have attended both courses."""
+    """Add a section for each number in `places`, with a system, a self-check and 50 people.
+
+    Nine in ten of the people have attended both courses.
+    """
     first, token = fiscal_year.first_day(plan.fiscal_year), uuid.uuid4()
     parent = Department.objects.filter(kind=DepartmentKind.DIVISION).earliest("pk")
     sections = written([Department(kind=DepartmentKind.SECTION, name=f"測定第{at}課", parent=parent) for at in places])

@@ -1,4 +1,7 @@
-"""The export of the public site: the first against bare prints, the second against the first, and its memory."""
+"""Benchmarks the time and memory of the public site's export.
+
+The first run is compared with plain PDF rendering, and the second run with the first.
+"""
 
 import tempfile
 from collections.abc import Iterator
@@ -20,7 +23,10 @@ MOST_MEGABYTES = 1000
 
 
 def site_lines(*, is_whole: bool = True) -> Iterator[Line]:
-    """Each is measured once. Unless `is_whole`, the 業務登録簿 is closed first, which leaves little to print."""
+    """Yield benchmark lines for exporting the public site, each measured once.
+
+    Unless `is_whole`, the activity register (業務登録簿) is unpublished first, which leaves little to print.
+    """
     known = setting.read(timezone.localdate())
     rows = activities.versions(known, known.today)
     changed, sheets = rows[0], rows.count() if is_whole else 1

@@ -1,4 +1,4 @@
-"""Blank forms (白紙の様式) of the four kinds of records, in the layout in force today."""
+"""Prints blank forms (白紙の様式) for the four kinds of record, in the layout in force today."""
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
@@ -16,7 +16,10 @@ RECORDS = {kind.sheet_code: kind for kind in KINDS.values()}
 
 @require_GET
 def print_blank_form(request: HttpRequest, code: str) -> HttpResponse:
-    """The PDF of a form with nothing filled in and room to write; its grounds are the Act's, as on a new draft."""
+    """Return the PDF of a blank record form, with room to write by hand.
+
+    The form lists the Act's legal grounds, as a new draft does.
+    """
     if code not in RECORDS:
         raise Http404
     layout = get_object_or_404(SheetLayout.objects.as_of(timezone.localdate()), code=code)

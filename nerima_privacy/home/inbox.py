@@ -1,4 +1,4 @@
-"""The home's list (要対応): what a user must do, the most urgent first, and what others owe."""
+"""Builds the home page's task list (要対応): a user's own tasks by urgency, and those awaited from others."""
 
 from collections import Counter, defaultdict
 from collections.abc import Hashable, Sequence
@@ -17,21 +17,24 @@ from nerima_privacy.home.worklist import manager_tasks
 from nerima_privacy.home.worklist.grouping import ROWS, Batch, RowGroup, by_week, pile_of
 from nerima_privacy.home.worklist.rows import Tier, WorklistRow, row_for, urgency
 
-LEAST_READ = 10  # of one source, so that a long one hides no other
+LEAST_READ = 10  # tasks read per source, so that a long source hides no other
 
 
 class Inbox(NamedTuple):
-    """`own`: the user's tasks. `awaited`: what others owe, and is not late."""
+    """A user's task list on the home page.
+
+    `own` has the user's own tasks. `awaited` has the tasks that others must do and that are not late yet.
+    """
 
     own: RowGroup
     awaited: RowGroup
 
     def counts(self) -> dict[str, int]:
-        """Return this week's rows as "home", and by their list how many cases wait."""
+        """Return the menu's counts: pending cases per list route, and this week's tasks under the key "home"."""
         counts: Counter[str | None] = Counter()
         counted = set()
         for row in self.own.rows:
-            if row.folded or row.task.case not in counted:  # a case has a row for each pressing duty
+            if row.folded or row.task.case not in counted:  # a case has a row per pressing duty, but counts once
                 counts[row.source.counted_in] += row.size
             if not row.folded:
                 counted.add(row.task.case)
@@ -51,7 +54,11 @@ _MEMOS: dict[str, ResultCache[list[_Reading]]] = defaultdict(
 
 
 def inbox_of(user: User, day: date, room: int = ROWS, trail: dict[int, object] | None = None) -> Inbox:
-    """A group of sources is read again only after a write to their tables. `trail`: as for `ResultCache.get`."""
+    """Return the user's own and awaited tasks for the home page. `room` limits the number of ordinary rows.
+
+    Each group of task sources is cached until one of its tables is written. Calls that pass the same `trail` dict share
+    the query that checks for such writes (see `ResultCache.get`).
+    """
     sources = _sources(user, day)
     if sources and trail is not None:
         sources[0].shared("trail", lambda: trail)
@@ -60,7 +67,7 @@ def inbox_of(user: User, day: date, room: int = ROWS, trail: dict[int, object] |
     for module, group in queries.open_by_module(source for source in sources if not source.is_live).items():
         alike = reach, day, room, municipality.last_read(), *(source.key for source in group)
         key = user.pk, frozenset(user.writer_ids_today), alike
-        # Colleagues share what a source with a `memo` reads, and so its count too.
+        # Sources with a `memo` are cached for all users with the same roles and departments, and so are their counts.
         read = partial(_read, group, room, alike if all(source.memo for source in group) else key)
         readings += _MEMOS[module].get(key, read, trail=group[0].shared("trail", dict))
     readings += _read([source for source in sources if source.is_live], room)
@@ -95,7 +102,7 @@ def _read(sources: list[TaskSource], room: int, key: Hashable = None) -> list[_R
 
 def _limit(found: queries.OpenTasks, room: int, share: int) -> int:
     source = found.source
-    if source.late_verb:  # only reading a row tells whether it has become a 督促
+    if source.late_verb:  # only a loaded row shows whether it needs a reminder (督促)
         return found.total
     if not source.counted_in:
         return room * LEAST_READ // ROWS
@@ -107,7 +114,7 @@ def _reading(found: queries.OpenTasks, limit: int) -> _Reading:
     if manager_tasks.is_watched(source):
         return _watched_reading(found, limit)
     is_left_to_staff = manager_tasks.is_left_to_staff(source)
-    if is_left_to_staff and source.counted_in:  # any of them may be late
+    if is_left_to_staff and source.counted_in:  # read all tasks, because any of them may be late
         limit = found.total
     rows = sorted((row_for(source, task, rank) for rank, task in enumerate(found.read(limit))), key=urgency)
     if is_left_to_staff:
@@ -125,7 +132,7 @@ def _reading(found: queries.OpenTasks, limit: int) -> _Reading:
 
 
 def _watched_reading(found: queries.OpenTasks, limit: int) -> _Reading:
-    """Only the legal deadlines that are late or near, and the duties that have no day."""
+    """Read a source for the office's head, keeping only late or near legal deadlines and pressing legal duties."""
     source = found.source
     rows = (row_for(source, task, rank) for rank, task in enumerate(found.read(limit)))
     pressing = (row for row in rows if row.tier is Tier.LEGAL or row.is_pressing_duty)
@@ -135,7 +142,10 @@ def _watched_reading(found: queries.OpenTasks, limit: int) -> _Reading:
 
 
 def folded_row(inbox: Inbox, code: str, key: str) -> WorklistRow | None:
-    """Return the row that stands for many tasks of a source. Its first task, `key`, may have been settled since."""
+    """Return the inbox row that summarizes many tasks of the source `code`, or None if there is no such row.
+
+    Prefer the row whose first task has `key`. That task may have been completed since the link was made.
+    """
     rows = [row for pile in inbox for row in pile.rows if row.folded and row.source.code == code]
     return min(rows, key=lambda row: row.task.key != key, default=None)
 
@@ -143,7 +153,10 @@ def folded_row(inbox: Inbox, code: str, key: str) -> WorklistRow | None:
 def by_department(
     user: User, day: date, code: str, department: str = "", folded: WorklistRow | None = None
 ) -> list[tuple[str, list[WorklistRow]]]:
-    """Return the tasks of the sources with this code under their departments; with `folded`, only that row's."""
+    """Return the user's tasks from the sources with `code` as (department name, rows) pairs, most urgent first.
+
+    `department` limits the result to one department, and `folded` to the tasks that this summary row covers.
+    """
     sources = [source for source in queries.offered(user, day) if source.code == code]
     ranks = None
     if folded:

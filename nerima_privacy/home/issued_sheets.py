@@ -1,6 +1,6 @@
-"""When the paper of each sheet has gone out, and so keeps its wording (printing.as_issued).
+"""Declares when each sheet's document counts as issued, and so keeps its wording (`printing.issued_layouts`).
 
-A letter keeps a copy of its words by itself.
+A letter needs no such rule, because it stores its own copy of its text.
 """
 
 from dataclasses import replace
@@ -42,7 +42,7 @@ _SHEETS = {
     ("file-entry",): Issued(PersonalFileVersion, _REGISTERED),
     ("survey-sheet",): Issued(SurveySheet, Q(status="submitted")),
     tuple(kind.sheet_code for kind in KINDS.values()): Issued(Proposal, _SUBMITTED, attrgetter("proposal_id")),
-    # A supplement is younger than its proposal's submission, and follows its own date.
+    # A supplement is added after its proposal was submitted, so its own date selects its layout.
     ("paper",): Issued(Proposal, _SUBMITTED, lambda paper: None if paper.is_supplement else paper.proposal_id),
     ("checklist",): Issued(
         Proposal, _SUBMITTED, lambda row: None if row.paper.is_supplement else row.paper.proposal_id
@@ -51,7 +51,10 @@ _SHEETS = {
 
 
 def register() -> None:
-    """Called once, after the other applications have registered their sheets."""
+    """Attach an `Issued` rule to each listed sheet that has none.
+
+    Call once, after the other apps register their sheets.
+    """
     for codes, issued in _SHEETS.items():
         for code in codes:
             sheet = sheets.get(code)

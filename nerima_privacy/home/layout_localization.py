@@ -1,4 +1,7 @@
-"""The layouts follow the municipality's facts; here because printing and organization do not know each other."""
+"""Signal receivers that update the print layouts when the municipality's details change or after a migration.
+
+They are here because `printing` and `organization` do not import each other.
+"""
 
 import logging
 from io import StringIO
@@ -19,10 +22,10 @@ logger = logging.getLogger("home.layout_words")
 
 
 def follow_ward(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
-    """Receiver of `rows_written`.
+    """Reword the print layouts to match the municipality's saved details. Receives `rows_written`.
 
-    On the day of the set-up a change corrects the layouts. Later it starts new ones, so that earlier papers print as
-    they did.
+    On the day of the initial setup the existing layouts are corrected. On later days new versions are started, so that
+    earlier documents print as they did.
     """
     today, trail = timezone.localdate(), list(Ward.history.order_by("history_id"))
     is_set_up = timezone.localdate(trail[0].history_date) < today
@@ -31,9 +34,10 @@ def follow_ward(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
 
 
 def follow_release(using: str, **kwargs: Any) -> None:
-    """Receiver of `post_migrate`: a database in use gets this release's defaults, however it is upgraded.
+    """Seed this release's default layouts into a database that already has layouts. Receives `post_migrate`.
 
-    An empty one stays empty, so that a backup can be restored or moved into it.
+    This covers every way of upgrading. An empty database stays empty, so that a backup can be restored or moved into
+    it.
     """
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated() or not SheetLayout.objects.exists():
         return

@@ -1,4 +1,4 @@
-"""Matching a query against the product's own pages, forms, settings and manual (`home.search_targets`), in memory."""
+"""Searches the product's own pages, forms, settings and manual (`home.search_targets`) in memory."""
 
 import re
 import unicodedata
@@ -23,9 +23,9 @@ MOST = 30
 _MOST_WORDS, _PER_WORD = 4, 3
 _ORDER = list(TargetKind)
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
-# 第5号様式, 様式第5号, 5号様式 and 第五号 are one name.
+# 第5号様式, 様式第5号, 5号様式 and 第五号 all name the same form.
 _NUMBER = re.compile(r"様式 ?第?(\d+|[一二三四五六七八九](?=号))号?|第?(\d+|(?<=第)[一二三四五六七八九])号(?:様式)?")
-# Folded の, を, する and したい: 事故報告 finds 事故の報告 and 事故を報告する.
+# の, を, する and したい, as normalized to katakana. Without them, 事故報告 matches 事故の報告 and 事故を報告する.
 _PARTICLES = re.compile(r"[ノヲ]|(?:スル|シタイ)\b")
 # Japanese has no blanks, but a word mostly ends where the script changes; hiragana are particles and endings.
 _WORD = re.compile(r"漏えい|[一-鿿]{2,}[りみ]?|[ァ-ー]{2,}|[A-Za-z]{3,}")
@@ -33,7 +33,7 @@ _WORD = re.compile(r"漏えい|[一-鿿]{2,}[りみ]?|[ァ-ー]{2,}|[A-Za-z]{3,}
 
 @dataclass(frozen=True)
 class Match:
-    """A destination as it is shown to one user."""
+    """A search result as shown to one user: a link, its highlighted title and note, and the permitted buttons."""
 
     kind: str
     link: Link
@@ -43,7 +43,10 @@ class Match:
 
 
 def find(text: str, user: User, day: date) -> list[Match]:
-    """The best `MOST` that `user` may open: whole names first, then parts of names, then running text."""
+    """Search the product's pages, forms, settings and manual, and return the best `MOST` that `user` may open.
+
+    Exact names rank first, then parts of names, then matches in other text.
+    """
     readings = [words for words, _ in synonyms.readings(text[:LONGEST_QUERY], _synonyms())]
     asked = [(words, phrases) for words in readings if (phrases := understand(_key(words)).phrases)]
     ranked = []
@@ -61,7 +64,10 @@ def find(text: str, user: User, day: date) -> list[Match]:
 
 
 def find_by_words(text: str, user: User, day: date) -> list[Match]:
-    """For a text that finds nothing whole: what has all its words, then the best of each word in turn."""
+    """Split `text` into words and search the product's pages for them. This is the fallback if `find` has no result.
+
+    Matches of all the words come first, then the best matches of each word in turn.
+    """
     words = _WORD.findall(unicodedata.normalize("NFKC", text[:LONGEST_QUERY]))[:_MOST_WORDS]
     each = zip_longest(*(find(word, user, day)[:_PER_WORD] for word in words))
     found = [*find(" ".join(words), user, day), *filter(None, chain.from_iterable(each))]
@@ -96,7 +102,7 @@ def _key(text: str) -> str:
 
 @lru_cache(maxsize=4096)
 def _keys(label: str, names: tuple[str, ...], lines: tuple[str, ...]) -> tuple[tuple[str, ...], str]:
-    """The keys of a destination's names, and that of all its text."""
+    """Return the normalized search keys of a destination's names, and one normalized string of all its text."""
     keys = tuple(" ".join(understand(_key(name)).phrases) for name in (label, *names))
     return keys, "\n".join([*keys, *map(_key, lines)])
 

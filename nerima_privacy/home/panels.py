@@ -1,4 +1,4 @@
-"""The home's panels. Each takes one query, and is kept for all users until its tables change."""
+"""Builds the home page's panels. Each takes one query, and is cached for all users until its tables change."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -76,7 +76,7 @@ def _next_meeting(today: date) -> Meeting | None:
 
 
 def _totals(today: date) -> dict[str, int]:
-    """Return the number of rows by the route of their list."""
+    """Return a dict from list route to count: entries in force today, or requests and incidents of this fiscal year."""
     year = fiscal_year.of(today)
     counted: dict[str, QuerySet] = {
         "activity_list": ActivityVersion.objects.as_of(today),

@@ -1,4 +1,4 @@
-"""権限表 as a page: the rules of one app at a time, without the modules that are off."""
+"""The permission table page (権限表). It shows one app's rules at a time, omitting features that are off."""
 
 from django.apps import apps
 from django.http import Http404, HttpRequest, HttpResponse

@@ -1,4 +1,7 @@
-"""What search finds of the product itself, read from the menu, the permission table, layouts, masters and manual."""
+"""Lists the product's own pages, forms, settings and manual sections as search targets.
+
+They are read from the menu, the permission table, the layouts, the masters and the manual.
+"""
 
 import re
 from collections.abc import Hashable, Iterator
@@ -22,21 +25,21 @@ from nerima_core.web.menu import MENU, PAGES, entries_of
 from nerima_privacy.home import manual
 from nerima_privacy.home.blank_forms import RECORDS
 
-# Routes that answer a button or a script, and show no page of their own.
+# Routes that only serve a button or a script, and have no page of their own.
 _NO_PAGES = {"answer_first_questions", "check_trail", "export_site", "form_buffer", "publish_reports", "search"}
-_REGISTERS = {"activity": "activity_list", "file-entry": "personal_file_list"}  # by the code of their sheet
+_REGISTERS = {"activity": "activity_list", "file-entry": "personal_file_list"}  # sheet code -> list route
 _MARKUP = re.compile(r"!\[.*|\]\([^)]*\)|^\s*(?:\d+\.|-|###) |[\[*`|]", re.M)
 
 
 class TargetKind(Enum):
-    """In the order of the results."""
+    """The kind of a search target. Equally close matches are sorted in the order of the members."""
 
     FORM, PAGE, ACTION, SETTING, MANUAL, STEP = "様式", "画面", "操作", "設定", "手引き", "個別の操作"
 
 
 @dataclass(frozen=True)
 class Link:
-    """A URL for those who have all of `actions`."""
+    """A labelled URL that is shown only to users who are permitted all of `actions`."""
 
     label: str
     url: str
@@ -45,7 +48,10 @@ class Link:
 
 @dataclass(frozen=True)
 class Destination:
-    """It is found by its link's label and its other `names`, and with a lower rank by its `lines`."""
+    """A page, form, setting or manual section that the search can find.
+
+    It matches on its link's label and its other `names`, and with a lower rank on the text in `lines`.
+    """
 
     kind: TargetKind
     link: Link
@@ -56,7 +62,7 @@ class Destination:
 
 
 def destinations(day: date) -> list[Destination]:
-    """All of them, whoever asks; one query."""
+    """Return all search targets on `day`, without filtering by permission. Takes one query."""
     ours, layouts = municipality.last_read(), SheetLayout.objects.as_of(day).exclude(code=OWN_LETTER)
     rows = layouts.values_list("code", "form_label", "title", "wording__ward")
     return _read(tuple(row[:3] for row in rows if row[3] in {None, ours.name}), day, (ours, get_script_prefix()))
@@ -69,7 +75,7 @@ def _read(layouts: tuple[tuple[str, str, str], ...], day: date, words_and_urls: 
 
 
 def _form(code: str, number: str, title: str, day: date) -> Destination:
-    """A form that staff fill in; of any other layout, the page on which it is edited."""
+    """Return the search target for a layout: the form if staff fill it in, otherwise the layout's edit page."""
     name = name_of(code, title)
     label, names = f"{number}　{name}".strip(), (number, name)
     edit = Link("番号・文言を編集", reverse("edit_layout", args=[code]), ("edit_layout",))
@@ -98,7 +104,10 @@ def _pages() -> Iterator[Destination]:
 
 
 def _actions() -> Iterator[Destination]:
-    """The other routes of a list or of the manual. One that needs a row leads to the list in which it is chosen."""
+    """Yield search targets for the routes outside the menu that belong to a list page or appear in the manual.
+
+    A route that needs URL arguments links to the list page where its row is chosen.
+    """
     described = {"manual", *(page for task in manual.tasks().values() for page in task.pages)}
     routes = get_resolver().reverse_dict
     for action, rule in RULES.items():

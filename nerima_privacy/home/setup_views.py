@@ -1,4 +1,4 @@
-"""The pages of 初期設定: the eight questions, and afterwards what they left open."""
+"""Views for the initial setup (初期設定): its eight questions, and then the settings that remain to be made."""
 
 from django.contrib import messages
 from django.http import HttpResponse
@@ -29,7 +29,10 @@ def first_steps(request: SignedInRequest) -> HttpResponse:
 
 @require_POST
 def answer_first_questions(request: SignedInRequest) -> HttpResponse:
-    """With `preview` nothing is saved, and what is not answered yet is no error."""
+    """Save the answers to the initial setup questions and redirect to the home page, or redisplay the form.
+
+    If the POST has `preview`, nothing is saved and no validation errors are shown.
+    """
     form, before = QuestionsForm(request.POST), municipality.current()
     answers = form.answers()
     if "preview" in request.POST:

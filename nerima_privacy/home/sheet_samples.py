@@ -1,6 +1,7 @@
-"""様式の見本: what a sheet shows while its layout is edited, unless it brings a sample of its own.
+"""Sample values (様式の見本) for previewing a layout while it is edited, if its sheet has no sample of its own.
 
-The values make every phrase print, so that a wrong one is found before it is saved. A form with boxes needs none.
+The values make every phrase print, so that a mistake is seen before it is saved. A form made of empty cells needs no
+sample.
 """
 
 from collections.abc import Callable
@@ -94,7 +95,10 @@ def _fixed(values: Values) -> Callable[[Layout], Values]:
 
 
 def register() -> None:
-    """Called once, after the other applications have registered their sheets."""
+    """Attach sample values to each listed sheet that has none.
+
+    Call once, after the other apps register their sheets.
+    """
     samples: dict[str, Any] = {
         **{code: _fixed(values) for code, values in _FIXED.items()},
         **dict.fromkeys(("press-release", "incident-report", "incident-notice", "leak-report"), _statement),

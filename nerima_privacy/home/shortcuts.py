@@ -1,4 +1,4 @@
-"""The home's ways to start: the buttons beside its heading, and the links of a department and of an auditor."""
+"""The home page's shortcuts: the buttons beside its heading, and the links for departments and auditors."""
 
 from dataclasses import dataclass
 
@@ -29,7 +29,7 @@ _FILINGS = [
 
 @dataclass(frozen=True)
 class Shortcut:
-    """A link. `note` is its second line, `css` its look."""
+    """A link on the home page. `note` is its second line, and `css` an extra CSS class."""
 
     label: str
     url: str
@@ -39,18 +39,25 @@ class Shortcut:
 
 
 def purpose() -> str:
-    """Return the sentence that tells a new user what the product is for, without the modules that are off."""
+    """Return the welcome sentence that says what the product is for, omitting features that are off."""
     subjects = "、".join(words for route, words in _SUBJECTS.items() if features.is_on(route))
     return f"個人情報保護の事務（{subjects or '記録'}）を、期限とともに管理するシステムです。"
 
 
 def is_clerk(user: User) -> bool:
-    """Return whether the home begins with what the user can file. The office's own clerks begin with its tasks."""
+    """Return whether the user is a clerk without the office role.
+
+    Such a user's home page begins with the filing shortcuts. For the office's own clerks it begins with the tasks.
+    """
     return Role.CLERK in user.roles_today and Role.OFFICE not in user.roles_today
 
 
 def buttons(user: User, *, is_setting_up: bool = False) -> list[Shortcut]:
-    """None is the primary one, which is that of the first task. A new ward is offered only what cannot wait."""
+    """Return the buttons that the user sees beside the home page's heading.
+
+    None of them is styled as primary, because the first task's button is. While the ward is being set up, only the
+    urgent ones are shown: reporting an incident and receiving a request.
+    """
     is_secretary = Role.SECRETARIAT in user.roles_today and rules.may(user, "create_meeting")
     has_report_button = rules.may(user, "report_incident") and not is_clerk(user)
     routine = [
@@ -68,7 +75,10 @@ def buttons(user: User, *, is_setting_up: bool = False) -> list[Shortcut]:
 
 
 def starts(user: User) -> list[Shortcut]:
-    """Named by what the department intends, with the form that it takes; none for other roles."""
+    """Return the shortcuts that start a filing or an incident report, labelled by what the department wants to do.
+
+    The list is empty unless the user is a clerk, a department head or the only officer.
+    """
     if user.roles_today.isdisjoint([Role.CLERK, Role.HEAD]) and not works_alone(user):
         return []
     filings = [Shortcut(words, reverse(route), *look) for route, words, *look in _FILINGS if rules.may(user, route)]
@@ -83,7 +93,10 @@ def starts(user: User) -> list[Shortcut]:
 
 
 def lookups(user: User) -> list[Shortcut]:
-    """For an auditor: each register is one page from the home, and so a record of a past day is three."""
+    """Return an auditor's links to the register lists, or [] for other users.
+
+    They put each register one click from the home page, and a record as of a past day three clicks.
+    """
     if not rules.may(user, "unusual_changes"):
         return []
     routes = [route for route in _REGISTERS if rules.may(user, route)]

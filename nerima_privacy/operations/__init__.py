@@ -1,1 +1,1 @@
-"""Running the server: backup, restore, upgrade, diagnosis, health, the full export and the move to PostgreSQL."""
+"""Server operations: backup, restore, upgrade, diagnosis, health, the full export and the move to PostgreSQL."""

@@ -4,7 +4,7 @@ from django.apps import AppConfig
 
 
 class OperationsConfig(AppConfig):
-    """Running a server: backup and restore, the full export, the database move, health checks."""
+    """The app for server operations: backup and restore, the full export, the database move and health checks."""
 
     name = "nerima_privacy.operations"
     verbose_name = "運用管理"
@@ -19,7 +19,7 @@ class OperationsConfig(AppConfig):
 
 
 def _notify(now: datetime) -> None:
-    from nerima_privacy.operations.health import notifications  # only the worker needs it, and what it imports
+    from nerima_privacy.operations.health import notifications  # lazy: only the worker needs this and its imports
 
     notifications.notify(now)
 

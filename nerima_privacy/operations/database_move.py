@@ -1,7 +1,7 @@
 """Moves a ward from SQLite into an empty PostgreSQL database (データベースの移行).
 
-The source is only read, at one moment. Until the copy is verified the target holds a marker table: the server does
-not start on it, and the next attempt knows that it may empty it.
+The source is only read, in a single snapshot. Until the copy is verified, the target contains a marker table. The
+server refuses to start on a database with that table, and the next attempt knows that it may empty it.
 """
 
 import os
@@ -26,20 +26,20 @@ from nerima_core.history.links import Link
 from nerima_core.search.models import SearchDocument
 from oversight.audits.models import IndexedChange
 
-_LOCK = 4_207_135_903  # any number that no other advisory lock of the database has
+_LOCK = 4_207_135_903  # arbitrary, but must differ from the database's other advisory locks
 _DERIVED = (SearchDocument, IndexedChange)
 _BATCH = 500
 Report = Callable[[str], None]
 
 
 class MoveRefused(DomainError):
-    """The move did not begin, or did not end; the message says what to do."""
+    """Raised when the database move cannot start or finish. The message says what to do."""
 
 
 def move(url: str, report: Report) -> int:
-    """Copy the ward to `url`, rebuild what is derived and verify it; returns the number of rows.
+    """Copy the SQLite database to PostgreSQL at `url`, rebuild the indexes, verify the copy and return the row count.
 
-    Raises MoveRefused, WrongKeys, DatabaseError.
+    Raises MoveRefused, WrongKeys or DatabaseError.
     """
     _require_source()
     with _connected(url) as target:
@@ -97,7 +97,10 @@ def _connected(url: str) -> Iterator[BaseDatabaseWrapper]:
 
 
 def _claim(target: BaseDatabaseWrapper) -> None:
-    """Lock the target until the connection ends, and leave nothing in it but the marker."""
+    """Lock the target database until the connection closes, and leave only the marker table in it.
+
+    Raises MoveRefused if it is already locked, is not UTF8, or has tables that are not from an unfinished move.
+    """
     if not _execute(target, "SELECT pg_try_advisory_lock(%s)", _LOCK)[0][0]:
         raise MoveRefused("この移行先への移行が、別に実行されています。その終了を待ってください。")
     if _execute(target, "SHOW server_encoding")[0][0] != "UTF8":
@@ -110,13 +113,16 @@ def _claim(target: BaseDatabaseWrapper) -> None:
         return
     if UNFINISHED_MOVE not in tables:
         raise MoveRefused("移行先のデータベースが空ではありません。空のデータベースを作成して指定してください。")
-    for table in sorted(tables - {UNFINISHED_MOVE}):  # one by one: all at once would need more locks than a server has
+    for table in sorted(tables - {UNFINISHED_MOVE}):  # separately, or the server would run out of locks
         _execute(target, f"DROP TABLE IF EXISTS {target.ops.quote_name(table)} CASCADE")
     _execute(target, "DROP FUNCTION IF EXISTS history_purge_keys")
 
 
 def _copy_all(target: BaseDatabaseWrapper, report: Report) -> dict[str, int]:
-    """One transaction, because foreign keys are checked at its end. Returns the rows of each table."""
+    """Copy all but the derived tables to the target, and return a dict from table name to row count.
+
+    The copy is one transaction, because foreign keys are checked at its commit.
+    """
     tables = [
         model
         for model in apps.get_models(include_auto_created=True)
@@ -125,7 +131,7 @@ def _copy_all(target: BaseDatabaseWrapper, report: Report) -> dict[str, int]:
     counts = {model._meta.db_table: models.QuerySet(model).count() for model in tables}
     total, done = sum(counts.values()), 0
     target.set_autocommit(False)
-    # `migrate` has numbered these in its own way.
+    # `migrate` has filled these tables with ids of its own, which may differ from the source's.
     _execute(target, "DELETE FROM auth_permission; DELETE FROM django_content_type")
     for model in tables:
         if count := counts[model._meta.db_table]:
@@ -154,7 +160,10 @@ def _copy(model: Any, target: BaseDatabaseWrapper) -> None:
 
 
 def _continue_numbers(target: BaseDatabaseWrapper, tables: list[Any]) -> None:
-    """The number of a deleted row is not given again: the trail and URLs may still name it."""
+    """Set the target's primary key sequences to continue from SQLite's.
+
+    A deleted row's id must not be reused, because the audit trail and URLs may still refer to it.
+    """
     given = dict(_execute(connection, "SELECT name, seq FROM sqlite_sequence WHERE seq > 0"))
     for model in tables:
         if (table := model._meta.db_table) in given:
@@ -180,7 +189,11 @@ def _execute(database: Any, statement: str, *parameters: object) -> list[Any]:
 
 
 def _manage(url: str, *call: str) -> str:
-    """The last line of a command on the target. A process of its own: the application knows one database."""
+    """Run a management command against the database at `url`, and return the last line of its output.
+
+    It runs in a subprocess, because the application is configured for only one database. Raises MoveRefused if it
+    fails.
+    """
     command = [sys.executable, str(settings.BASE_DIR / "manage.py"), *call]
     environment = os.environ | {"DATABASE_URL": url}
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)  # noqa: S603

@@ -1,4 +1,6 @@
-"""Releases up to 0.5.0 read a scan without looking for seals and signatures, so none of them is suggested there."""
+"""An upgrade step that flags scans read by releases up to 0.5.0, which did not suggest redacting seals
+or signatures.
+"""
 
 import json
 
@@ -15,9 +17,10 @@ NOTE = "以前の版で読み取ったため、印影と署名は候補になっ
 
 @transaction.atomic
 def mark_unread() -> None:
-    """Those of open requests. The editor then says so on each, and one press reads a document's again.
+    """Mark as unread the scanned pages of open requests that an earlier release read without looking for seals.
 
-    Marks, checks and approved copies stay as they are.
+    The redaction editor then shows a note on each page, and one button rereads the document. Marks, checks and approved
+    copies are unchanged.
     """
     scans = OriginalPage.objects.filter(reading=Reading.OCR, original__is_removed=False, case__closed_on=None)
     scans = scans.filter(case__erased_on=None).select_related("case__key")

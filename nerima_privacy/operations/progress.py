@@ -1,4 +1,4 @@
-"""The lines by which a long command shows that it is working."""
+"""Prints progress lines while a long command runs."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -10,7 +10,10 @@ INTERVAL = 5  # seconds
 
 @contextmanager
 def stage(name: str, say: Callable[[str], None]) -> Iterator[Callable[[str], None]]:
-    """Say `name`, then at each interval the time and what was last passed to the yielded function."""
+    """Report the start, progress and end of a long step through `say`, and yield a function that takes a status.
+
+    Every `INTERVAL` seconds, the latest status is reported with the elapsed time.
+    """
     began, ended, notes = monotonic(), Event(), ["実行中"]
 
     def report() -> None:

@@ -1,4 +1,4 @@
-"""Collects the static files, and knows when that is needless. Compressing them is most of a start's work."""
+"""Collects the static files, and detects when that can be skipped. Compressing them takes most of the startup time."""
 
 import hashlib
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""What waits for those who answer for the running system, and what an upgrade leaves to the office."""
+"""Home page tasks about operational problems, and about master data that the office must review after an upgrade."""
 
 from django.db.models import Q, QuerySet
 from django.urls import reverse, reverse_lazy
@@ -16,7 +16,7 @@ from oversight.audits.standard_items import standard_items
 
 @register
 class Problems(TaskSource):
-    """They are no rows: `read` finds them."""
+    """The task source for current operational problems. They are not database rows, so `read` computes them."""
 
     code, title, order = "problems", "稼働状況", 5
     verb = "稼働上の問題に対処する"
@@ -39,7 +39,9 @@ class Problems(TaskSource):
 
 
 class MastersToReview(TaskSource):
-    """Reference data that an earlier release accepted, and that an upgrade cannot mend without judging it."""
+    """Base task source for master data that an earlier release accepted and that an upgrade cannot fix
+    automatically.
+    """
 
     title, order = "見直しが必要なマスタ", 206
     verb, button, announces_arrival = "マスタの内容を見直す", "編集", False
@@ -69,7 +71,10 @@ class AttackKinds(MastersToReview):
 
 @register
 class ItemsWithoutRegister(MastersToReview):
-    """A standard item that the office had edited before its register existed (`audits.services.items`)."""
+    """The task source for standard audit items that have no register to be checked against.
+
+    The office edited these before their register existed, so the upgrade skipped them (`audits.services.items`).
+    """
 
     code, master, name = "items_without_register", "audit-items", "監査項目{row.mark}"
     priority = Priority.HOUSEKEEPING

@@ -1,4 +1,4 @@
-"""版の更新: the backup before it, its steps, and the way back."""
+"""Upgrading to a new release (版の更新): the backup's location and key, the steps, and the rollback instructions."""
 
 import logging
 import os
@@ -29,7 +29,10 @@ Progress = Callable[[str], None]
 
 
 def usual_folder() -> Path:
-    """That of the nightly backups where there is one, else a folder beside the data."""
+    """Return the default folder for the pre-upgrade backup, creating it if needed.
+
+    This is the nightly backups' folder if that is writable, and otherwise `backups` in VAR_DIR.
+    """
     nightly = Path("/var/backups") / Path(settings.VAR_DIR).name
     folder = nightly if os.access(nightly, os.W_OK) else Path(settings.VAR_DIR) / "backups"
     folder.mkdir(mode=0o700, exist_ok=True)
@@ -37,19 +40,28 @@ def usual_folder() -> Path:
 
 
 def own_identity() -> Path:
-    """The private key of an upgrade's backups on one's own machine, where the other keys are files too."""
+    """Return the path of the age private key for pre-upgrade backups on a personal machine.
+
+    The key is a file in VAR_DIR, like the other keys on such a machine.
+    """
     return Path(settings.VAR_DIR).absolute() / "backup-key"
 
 
 def own_recipient() -> str:
-    """The public key of `own_identity`, which is made on first use. Raises ToolFailed."""
+    """Return the age public key for pre-upgrade backups on a personal machine, generating the key pair on first use.
+
+    Raises ToolFailed.
+    """
     if not own_identity().exists():
         databases.run(["age-keygen", "--output", str(own_identity())])
     return databases.run(["age-keygen", "-y", str(own_identity())]).strip()
 
 
 def steps(before: Anchor) -> Iterator[tuple[str, Callable[[Progress], object]]]:
-    """The name and the work of each; all may be done twice. The trail must still reach `before`."""
+    """Yield each upgrade step as (name, function). Every step is safe to run twice.
+
+    The last step verifies that the audit trail is intact and still reaches the anchor `before`.
+    """
     quietly = partial(call_command, stdout=StringIO())
     yield "データベースの表の更新", lambda progress: quietly("migrate", interactive=False, progress=progress)
     if settings.LDAP_SERVER:
@@ -64,7 +76,7 @@ def steps(before: Anchor) -> Iterator[tuple[str, Callable[[Progress], object]]]:
 
 
 def _compare_users(progress: Progress) -> None:
-    # An outage stops no upgrade: the checks at its end report it, and the worker compares later.
+    # A directory outage must not stop the upgrade. The final checks report it, and the worker compares later.
     with suppress(directory.Unavailable):
         comparison.compare_all()
 
@@ -83,14 +95,16 @@ def _verify(anchor: Anchor, progress: Progress) -> None:
     total = Link.objects.count()
     faults = sum(1 for _ in verify(anchor, tell=lambda count: progress(f"{count:,}/{total:,}件")))
     if faults:
-        upgrade_marker.remove()  # no second run would mend the trail, and the ward must be able to start
+        upgrade_marker.remove()  # a rerun cannot repair the trail, and the ward must be able to start
         raise CommandError(
             f"履歴{total:,}件：{faults:,}件の異常。内容は {settings.MANAGE_COMMAND} verify_history で確認できます"
         )
 
 
 def way_back(backup: Path, *, has_own_key: bool) -> str:
-    """What to do, with the paths of this installation."""
+    """Return numbered instructions for rolling back to the previous release from `backup`, with this installation's
+    paths.
+    """
     data = Path(settings.VAR_DIR).absolute()
     aside = data.with_name(f"{data.name}-failed")
 

@@ -1,4 +1,4 @@
-"""Health checks, metrics and the system state page (稼働状況)."""
+"""URLs for the health checks, the metrics and the system state page (稼働状況)."""
 
 from django.urls import path
 

@@ -1,4 +1,7 @@
-"""The 意見募集 and the published 評価書 that the office has put on the public pages, as they were then."""
+"""The public page of privacy impact assessments: calls for comments (意見募集) and assessment reports (評価書).
+
+Each is shown as it was when the office posted it.
+"""
 
 from pathlib import Path
 from typing import Any
@@ -25,7 +28,7 @@ SEARCH_WORDS = "特定個人情報保護評価書 マイナンバー 意見募�
 
 
 def newest(known: Setting, limit: int) -> list[Event]:
-    """Return those that were put on the page last, for 新着情報."""
+    """Return news events (新着情報) for up to `limit` assessments most recently posted on the public page."""
     postings = Assessment.history.filter(id=OuterRef("pk"), action="show_assessment").order_by("-history_id")
     sheets = AssessmentSheet.objects.standing().filter(assessment__in=Assessment.objects.on_site(known.today))
     dated: QuerySet = Assessment.objects.on_site(known.today).annotate(
@@ -43,7 +46,10 @@ def newest(known: Setting, limit: int) -> list[Event]:
 
 
 def entries(known: Setting) -> list[dict[str, Any]]:
-    """Each with its `facts` (label, words) and `files` (URL, label); a 評価書 that was taken back is gone at once."""
+    """Return a dict for each public assessment, with its `name`, `facts` (label, text) and `files` (URL, label).
+
+    A report (評価書) that was struck out is omitted at once, and so is an assessment with no report left.
+    """
     rows = Assessment.objects.on_site(known.today).select_related("work").order_by("-pk")
     found = []
     sheets = list(_sheets(rows))
@@ -55,7 +61,7 @@ def entries(known: Setting) -> list[dict[str, Any]]:
         files = [("" if sheet.clearance == HELD else _url(sheet), _label(sheet)) for sheet in its]
         entry = {"name": row.shown["name"], "facts": facts[1:], "files": files}
         if copies := [sheet.pk for sheet in its if sheet.clearance == Clearance.COPY]:
-            entry["copies"] = copies  # an exported site that has the originals is then outdated
+            entry["copies"] = copies  # changes the digest, so that an export with the originals is outdated
         found += [entry] if its else []
     return found
 
@@ -75,7 +81,7 @@ def _url(sheet: AssessmentSheet) -> str:
 
 @for_everybody
 def page(request: HttpRequest) -> HttpResponse:
-    """All of them, the newest first."""
+    """Render the public page that lists all published assessments, newest first."""
     known = today()
     return show(request, "assessments", known, {"current": "assessments", "entries": entries(known)})
 
@@ -83,10 +89,12 @@ def page(request: HttpRequest) -> HttpResponse:
 @for_everybody
 @hides_file_names
 def file(request: HttpRequest, pk: int, suffix: str) -> FileResponse:
-    """A 評価書, under a name of its own: that of the upload is not public."""
+    """Serve a published assessment report (評価書) under a generated file name, because the upload's name is not
+    public.
+    """
     sheet = _sheets(Assessment.objects.on_site(today().today)).filter(pk=pk, file__type=suffix).first()
     if sheet is None or sheet.pk not in sheet.assessment.shown["sheets"] or sheet.clearance == HELD:
         raise Http404
-    # A public request examines nothing. What an earlier release put up is inspected by files.gate.exposures.
+    # A public request never triggers an examination. `files.gate.exposures` inspects what an earlier release published.
     stored = outgoing_file(sheet.file) if sheet.clearance == Clearance.COPY else sheet.file
     return stored_download(stored, f"assessment-{Path(request.path).name}")

@@ -1,4 +1,4 @@
-"""The custom fields (独自項目) that are public. No other custom value or label reaches this app."""
+"""Gives the public pages the custom fields (独自項目) that are public. No other custom value or label reaches them."""
 
 from collections.abc import Iterable
 
@@ -16,7 +16,7 @@ def texts(version: FiledVersion, fields: Iterable[CustomField]) -> dict[str, str
 
 
 def to_index(versions: Iterable[FiledVersion]) -> list[CustomField]:
-    """Return the public fields of their register, or none where no version has a value to find."""
+    """Return the public custom fields of the versions' register, or [] if no version has a custom value to search."""
     for version in versions:
         if version.custom_values:
             return [field for field in defined_fields(version.REGISTER) if field.is_public]

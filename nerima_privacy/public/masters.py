@@ -1,4 +1,4 @@
-"""The masters of the public pages."""
+"""Registers the public pages' master data: the publication policy and the search synonyms."""
 
 from nerima_core.administration.master_data.registry import Group, Master, Occasion, register
 from nerima_core.web.columns import Column

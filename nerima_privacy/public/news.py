@@ -1,6 +1,6 @@
-"""The front page's 新着情報, in which a register's changes of one day are one line.
+"""Builds the news list (新着情報) of the public front page. A register's changes on one day form a single line.
 
-One cause, such as a moved counter or a renamed department, changes hundreds of entries, and not the same item in each.
+A single cause, such as a moved counter or a renamed department, can change different items in hundreds of entries.
 """
 
 from collections import defaultdict
@@ -30,7 +30,7 @@ class NewsLine:
 
     @property
     def shown_items(self) -> list[str]:
-        """Return the changed items only if they are the same in every entry."""
+        """The changed items to show on this news line, or [] unless every entry has the same changed items."""
         first = self.events[0]
         return first.shown_items if all(event.items == first.items for event in self.events) else []
 
@@ -39,7 +39,7 @@ _LINES: ResultCache[list[NewsLine]] = ResultCache(room=4)
 
 
 def lines(setting: Setting, limit: int) -> list[NewsLine]:
-    """Return the newest lines. On one day, incidents come first."""
+    """Return the newest `limit` lines of the public news list, cached. Within a day, incidents come first."""
     return _LINES.get((memo_key(setting), limit), lambda: _lines(setting, limit))
 
 

@@ -27,7 +27,7 @@ _SEARCH_KEYS: ResultCache[dict[int, str]] = ResultCache(room=1)
 
 
 def newest(limit: int) -> list[Event]:
-    """Return the latest publications, for 新着情報."""
+    """Return news events (新着情報) for the `limit` most recently published council opinions."""
     events = []
     for opinion in queries.published().order_by("-publication__published_on", "-pk")[:limit]:
         ref = Ref(KIND, opinion.publication.key, title_of(opinion), url_of(opinion))
@@ -50,7 +50,10 @@ def day_words(answered_on: date, paper_day: date) -> str:
 
 
 def texts_of(opinion: CouncilLetter) -> dict[str, str]:
-    """Return its public texts by their labels. What was drafted before a PDF took its place is not among them."""
+    """Return a dict from field label to text for the opinion's public fields.
+
+    If an uploaded PDF replaced the drafted text, only the document number is included.
+    """
     names = ["document_number"]
     if opinion.upload_id is None:
         names += SECTIONS[opinion.kind]
@@ -59,7 +62,10 @@ def texts_of(opinion: CouncilLetter) -> dict[str, str]:
 
 
 def search_keys() -> dict[int, str]:
-    """Return the folded text of each published opinion, the newest first. The texts are kept between searches."""
+    """Return a dict from pk to normalized search text for each published opinion, newest first.
+
+    The texts are cached.
+    """
     published = tuple(queries.published().values_list("pk", flat=True))
     if not published:
         return {}
@@ -72,7 +78,10 @@ def _folded_texts(keys: tuple[int, ...]) -> dict[int, str]:
 
 
 def _to_correction(route: str, key: UUID) -> HttpResponse:
-    """An address that was public leads to the published correction. Raises Http404."""
+    """Redirect from the URL of a replaced opinion that was once public to its published correction.
+
+    Raises Http404 if there is none.
+    """
     earlier = queries.replaced().filter(publication__key=key, publication__published_on__isnull=False)
     correction = get_object_or_404(queries.published(), consultation__in=earlier.values("consultation"))
     return redirect(route, correction.publication.key)
@@ -99,7 +108,10 @@ def page(request: HttpRequest, key: UUID) -> HttpResponse:
 @for_everybody
 @hides_file_names
 def pdf(request: HttpRequest, key: UUID) -> HttpResponseBase:
-    """An attached PDF is a download under a name of its own, because it was made elsewhere."""
+    """Serve a published opinion's PDF: inline if the application printed it, or as a download if it was uploaded.
+
+    An upload gets a generated file name, because it was made elsewhere.
+    """
     opinion = queries.published().filter(publication__key=key).first()
     if opinion is None:
         return _to_correction("public_opinion_pdf", key)

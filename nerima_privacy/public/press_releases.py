@@ -1,4 +1,4 @@
-"""The press releases that stand on the pages of incidents, as plain texts."""
+"""The press releases shown on the public pages of incidents, as plain text."""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
@@ -21,7 +21,7 @@ class Section:
     heading: str
     text: str
     style: str
-    opens_text: bool  # whether the page heads it 本文, where it has no heading
+    opens_text: bool  # whether the page shows the heading 本文 (body) if it has none
 
     @property
     def rows(self) -> Sequence[printed_rows.Row]:
@@ -40,7 +40,7 @@ class Release:
 
 
 def of_incidents(keys: Collection[int]) -> dict[int, list[Release]]:
-    """Return each incident's releases, the newest first."""
+    """Return a dict from incident pk to its posted press releases, newest first."""
     papers = posted_releases().filter(Q(incident__in=keys) | Q(joint__incident__in=keys)).distinct().with_dispatch()
     found = defaultdict(list)
     for paper in papers.prefetch_related("sections", "joint").order_by("-issued_on", "-pk"):
@@ -58,6 +58,7 @@ def _release(paper: Statement) -> Release:
     sections: list[Section] = []
     for row in printed:
         is_below_head = bool(sections) and sections[-1].style == Style.HEAD
-        opens_text = is_below_head or paper.account_version_id is None  # as an earlier release has shown it
+        # keeps the look that an earlier software release gave it
+        opens_text = is_below_head or paper.account_version_id is None
         sections.append(Section(row["heading"], row["text"], row["style"], opens_text))
     return Release(paper.title, paper.sent_on, sections)

@@ -1,6 +1,7 @@
-"""How a resident makes a request (請求の手続), and the forms.
+"""The public guide to making a disclosure request (請求の手続), and its blank forms.
 
-`?files=KEY` or `?activities=KEY` names the published entry that the request is about; the forms then bear its name.
+`?files=KEY` or `?activities=KEY` names the published entry that the request is about, and prefills the forms with its
+name.
 """
 
 from datetime import date
@@ -34,7 +35,7 @@ _NAMED_AS = {files.KIND: "個人情報ファイルの名称", activities.KIND: "
 
 @for_everybody
 def guide(request: HttpRequest) -> HttpResponse:
-    """The steps of a request, from the municipality's policies of today."""
+    """Render the public guide to making a request, from the municipality's policies in force today."""
     known = today()
     entry = _entry(request, known)
     context = {
@@ -47,7 +48,9 @@ def guide(request: HttpRequest) -> HttpResponse:
 
 
 def steps(day: date) -> dict[str, object]:
-    """What the guide says to everybody."""
+    """Return the request guide's template context for `day`: fees, kinds of request, proofs of identity
+    and the office.
+    """
     terms = {policy.kind: policy for policy in TermPolicy.objects.as_of(day)}
     proofs = ProofKind.objects.as_of(day).order_by("proves", "position", "pk")
     by_subject = {label: list(rows) for label, rows in groupby(proofs, lambda row: row.get_proves_display())}
@@ -63,7 +66,7 @@ def steps(day: date) -> dict[str, object]:
 
 @for_everybody
 def form_pdf(request: HttpRequest, kind: str) -> HttpResponse:
-    """A form to be filled in by hand; a character without a shape prints as 〓."""
+    """Serve a blank request form as a PDF to fill in by hand. A character that the fonts lack prints as 〓."""
     (fragment,), title = output.checked([_form(request, kind)], allow_missing=True), title_of(kind)
     content = pdf_cache.once([title, fragment], lambda: pdf.render([fragment], title=title))
     return inline_pdf(content, f"{REQUEST_FORM}-{kind}")
@@ -71,7 +74,7 @@ def form_pdf(request: HttpRequest, kind: str) -> HttpResponse:
 
 @for_everybody
 def form_word(request: HttpRequest, kind: str) -> HttpResponse:
-    """The same, to be filled in on a computer."""
+    """Serve a blank request form as a Word document to fill in on a computer."""
     return word_response(_form(request, kind), f"{REQUEST_FORM}-{kind}")
 
 
@@ -87,7 +90,10 @@ def _form(request: HttpRequest, kind: str) -> str:
 
 
 def _entry(request: HttpRequest, known: Setting) -> Entry | None:
-    """Only what is published today, so the URL can put no text of its own on the municipality's form."""
+    """Return the published register entry that the query string names, or None.
+
+    Only entries published today are accepted, so that a URL cannot put arbitrary text on the municipality's form.
+    """
     kind = next((one for one in _NAMED_AS if one in request.GET), "")
     try:
         key = UUID(request.GET.get(kind, ""))
@@ -103,7 +109,7 @@ def _name_of(entry: Entry) -> str:
 
 
 def _filled(kind: str, entry: Entry) -> dict[str, str]:
-    """With empty lines for what the resident adds by hand."""
+    """Return the values that prefill a request form about `entry`, with blank lines for the resident's additions."""
     organ = entry.organ and municipality.current().qualified(entry.organ.removesuffix("部局"))
     if kind == RequestKind.DISCLOSURE:
         return {"organ": organ, "subject": f"{_name_of(entry)}\n時期、内容など：\n　\n　"}

@@ -1,4 +1,4 @@
-"""What residents could read of an activity before it was called off or struck out. Only the trail has it."""
+"""Finds what was public about an activity before it was cancelled or struck out. Only the audit trail has this."""
 
 from collections.abc import Iterator
 from datetime import date, datetime
@@ -18,7 +18,10 @@ _ACTIONS = (LATE_CALL_OFF, STRIKE_DUPLICATE)
 
 
 class Retraction(NamedTuple):
-    """`former` is the version that a called-off change had replaced, as it read then."""
+    """A start, change or abolition of an activity that was public and then cancelled.
+
+    For a cancelled change, `former` is the version that it had replaced, as that read at the time.
+    """
 
     call_off: CallOff
     version: ActivityVersion
@@ -26,15 +29,20 @@ class Retraction(NamedTuple):
 
 
 def has_retractions() -> Exists:
-    """Return an annotation for versions, which saves most pages the reading of the trail."""
+    """Return an Exists expression for whether a version's activity has a late cancellation or a strike-out in its
+    history.
+
+    It spares most pages from reading the audit trail.
+    """
     return Exists(ActivityVersion.history.filter(activity=OuterRef("activity"), action__in=_ACTIONS))
 
 
 def retractions(key: UUID) -> Iterator[Retraction]:
-    """Yield the starts, changes and abolitions that were public when they were called off."""
+    """Yield the activity's starts, changes and abolitions that were already public when they were cancelled."""
     versions = sheets.printable().filter(has_retractions(), activity__token=key).in_bulk()
     trail = ActivityVersion.history.filter(id__in=versions).order_by("id", "history_id")
-    abolitions = {version.abolished_on for version in versions.values()}  # one holds again if its call-off is undone
+    # an abolition applies again if its cancellation is undone
+    abolitions = {version.abolished_on for version in versions.values()}
     for pk, states in groupby(trail, key=lambda state: state.id):
         for before, after in pairwise(states):
             if after.action not in _ACTIONS:
@@ -58,7 +66,10 @@ def _was_public(since: date | None, moment: datetime) -> bool:
 
 
 def _as_it_read(pk: int | None, moment: datetime) -> ActivityVersion | None:
-    """A later correction must not make a private change look like a public one."""
+    """Return the activity version `pk` with the field values that it had at `moment`, or None if `pk` is None.
+
+    Otherwise a later correction could make a private change look like a public one.
+    """
     if pk is None:
         return None
     version: ActivityVersion = sheets.printable().get(pk=pk)

@@ -1,4 +1,4 @@
-"""The days on which what was public of an incident was corrected or added to. A later one hides no earlier one."""
+"""Lists every day on which an incident's public information was corrected or added to, not only the latest."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -14,15 +14,15 @@ _UPDATE = "更新"
 
 
 def of(incidents: QuerySet[Incident]) -> list[tuple[date, int, str]]:
-    """Return each day with its incident's key and what happened, the newest first."""
-    # An incident holds only its last day. The trail is asked for nothing but the earlier ones.
+    """Return (day, incident pk, label) for each public correction or update of the incidents, newest first."""
+    # An incident stores only the day of its last correction, so the earlier days come from the audit trail.
     versions = Incident.history.filter(id__in=incidents.exclude(corrected_on=None).values("pk"))
     written = set(versions.exclude(corrected_on=None).order_by().values_list("corrected_on", "id", "action").distinct())
     updated = {(day, key) for day, key, action in written if action == UPDATED}
     updated -= {(day, key) for day, key, action in written if action == "decide_publication"}
     days = {(day, key, _UPDATE if (day, key) in updated else _CORRECTION) for day, key, _action in written}
     for day, key, what, version in _of_releases(incidents):
-        if version:  # a release and the change of the page that goes with it are one piece of news
+        if version:  # a press release and its accompanying page update are one news item
             days.discard((day, key, _UPDATE))
         if not (version and (day, key, _CORRECTION) in days):
             days.add((day, key, what))
@@ -30,7 +30,10 @@ def of(incidents: QuerySet[Incident]) -> list[tuple[date, int, str]]:
 
 
 def _of_releases(incidents: QuerySet[Incident]) -> Iterator[tuple[date, int, str, int | None]]:
-    """A correction counts also after it was taken down. A first release of the day of publication is part of that."""
+    """Yield (day, incident pk, label, account version pk) for each press release that revised a published incident.
+
+    A correction counts even after it was taken down. A first release posted on the day of publication does not count.
+    """
     rows = _postings(incidents, "incident").union(_postings(incidents, "joint__incident")).order_by()
     for key, published_on, sent_on, posted_on, version, is_correction, is_sequel, is_posted in rows:
         if is_correction:

@@ -1,4 +1,4 @@
-"""Synonyms (言い換え辞書): everyday words that find the official ones in the public search."""
+"""The synonym dictionary (言い換え辞書), which maps everyday words to official terms in the public search."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -10,21 +10,24 @@ from django.core.exceptions import ValidationError
 
 from nerima_core.search.words import understand
 
-MOST_WORDS = 10  # on the right of one line
-MOST_READINGS = 12  # each is one more search
+MOST_WORDS = 10  # official terms on one line
+MOST_READINGS = 12  # query variants; each costs one more search
 _ARROW, _COMMA = re.compile(r"[：:→\t]"), re.compile(r"[、,，､\t]")
 
-Synonyms = Mapping[str, Sequence[str]]  # a folded everyday word: the official words as typed
+Synonyms = Mapping[str, Sequence[str]]  # normalized everyday word -> official terms as entered
 
 
 def default_text() -> str:
-    """What holds until the office saves its own."""
+    """Return the default synonym dictionary's text, which applies until the office saves its own."""
     return (settings.BASE_DIR / "fixtures" / "synonyms.txt").read_text(encoding="utf-8")
 
 
 @lru_cache(maxsize=4)
 def parse(text: str) -> Synonyms:
-    """Lines of 「住民税：特別区民税、市民税」, or cells pasted from a table. Raises ValidationError."""
+    """Parse a synonym dictionary into a mapping from everyday word to official terms.
+
+    Each line has the form 「住民税：特別区民税、市民税」, or has cells pasted from a table. Raises ValidationError.
+    """
     found: dict[str, list[str]] = {}
     faults = []
     for number, line in enumerate(text.splitlines(), 1):
@@ -52,7 +55,10 @@ def _fault(word: str, official: Sequence[str]) -> str:
 
 
 def readings(text: str, synonyms: Synonyms) -> list[tuple[str, tuple[str, ...]]]:
-    """What to search for: `text` itself, then its variants, each with the official words that were put in."""
+    """Return the queries to search for: `text` itself, then its variants with synonyms substituted.
+
+    Each query is paired with the official terms that were substituted into it.
+    """
     choices = [[(phrase, ""), *_replaced(phrase, synonyms)] for phrase in understand(text).phrases]
     variants = islice(product(*choices), 1, MOST_READINGS)
     return [(text, ())] + [
@@ -61,7 +67,7 @@ def readings(text: str, synonyms: Synonyms) -> list[tuple[str, tuple[str, ...]]]
 
 
 def _replaced(phrase: str, synonyms: Synonyms) -> Iterator[tuple[str, str]]:
-    # The longest word alone: 区民税 within 特別区民税 is not what somebody who types the latter means.
+    # Replace only the longest word: someone who enters 特別区民税 does not mean the 区民税 within it.
     word = max((word for word in synonyms if word in phrase), key=len, default="")
     for official in synonyms.get(word, ()):
         yield phrase.replace(word, official), official

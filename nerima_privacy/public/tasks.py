@@ -1,4 +1,4 @@
-"""What was meant for the public and has not reached it, or has reached it and is no longer true."""
+"""Home page tasks for content that should be public and is not yet, or that is public and out of date."""
 
 from collections import Counter
 from datetime import date
@@ -28,7 +28,11 @@ from registry.file_register.models import PublicEntry
 
 @register
 class ReportsToPublish(TaskSource):
-    """A municipality that has a policy has chosen, and may publish elsewhere; only one without is asked."""
+    """The task source for issued annual reports that are not on the public pages.
+
+    It applies only if the municipality has no publication policy. With a policy it has made its choice, and may publish
+    elsewhere.
+    """
 
     code, title, order = "reports_to_publish", "未公表の運用状況", 123
     verb = "運用状況を公表する"
@@ -50,7 +54,10 @@ class ReportsToPublish(TaskSource):
 
 @register
 class ReportsToCorrect(TaskSource):
-    """Each public report of which the registers say something else. Each doubtful year costs a whole count."""
+    """The task source for public annual reports that differ from the registers in ways that no erratum covers.
+
+    Each year that may have changed costs a full recount.
+    """
 
     code, title, order = "reports_to_correct", "現在の記録と異なる運用状況", 124
     verb = "運用状況の正誤表を掲載する"
@@ -81,14 +88,17 @@ class _SiteTask(TaskSource):
 
 
 class _Update(NamedTuple):
-    """`turn` tells one round from the next, so that each is notified."""
+    """The pending changes to the public site.
+
+    `turn` identifies the round of changes, so that each round is notified.
+    """
 
     turn: str
     pending: list[changes.Change]
 
 
 def _first_unsent() -> date | None:
-    """Return the day of the first publication that the uploaded copy lacks."""
+    """Return the day of the earliest publication that is missing from the uploaded public site, or None."""
     exported_at = Subquery(changes.uploads().values("exported_at")[:1])
     is_unsent = Q(history_date__gt=exported_at) | Q(~Exists(changes.uploads()))
     first, *others = (
@@ -100,7 +110,10 @@ def _first_unsent() -> date | None:
 
 @register
 class SiteToUpdate(_SiteTask):
-    """One task for all that differs. It is registered twice, and only one of the two has it."""
+    """The task source for updating the exported public site, with a single task for all pending changes.
+
+    It is registered twice, as urgent and as ordinary, and only one of the two yields the task.
+    """
 
     code, title, order = "site_update", "公表サイトの更新", 8
     priority = Priority.PROMPT
@@ -133,7 +146,9 @@ register(SiteToUpdate, is_urgent=True, assumed_days=0)
 
 @register
 class MethodToChoose(_SiteTask):
-    """A new municipality is asked once it has published something."""
+    """The task source that asks a new municipality to choose its publication method, once it has
+    published something.
+    """
 
     code, title, order = "publication_method", "公表の方法", 9
     verb, button, assumed_days = "公表の方法を選択する", "選択", 0

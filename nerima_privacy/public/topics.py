@@ -1,4 +1,4 @@
-"""The words by which residents ask for a whole kind of page, whose own texts need not hold them."""
+"""Search words that stand for a whole kind of public page, even if the pages do not contain those words."""
 
 import re
 from typing import NamedTuple
@@ -10,17 +10,17 @@ _INCIDENT_WORDS = "漏えい|漏洩|漏泄|ろうえい|流出|りゅうしゅ�
 
 
 class Topic(NamedTuple):
-    """Both are patterns over folded text. static/js/public-search.js uses them too.
+    """The search words that stand for a whole kind of public page, as two regular expressions over normalized text.
 
-    names    a search with one of these asks for the kind
-    dropped  what the pages need not hold then
+    A query that matches `names` asks for this kind of page. `dropped` matches the parts of that query that the pages
+    need not contain. static/js/public-search.js uses both too.
     """
 
     names: str
     dropped: str
 
     def other_words(self, text: str) -> str | None:
-        """Return what else a search for this kind asks for, and None for any other search."""
+        """Return the normalized query without this topic's words, or None if the query does not name the topic."""
         folded = search_key(text)
         if not re.search(self.names, folded):
             return None

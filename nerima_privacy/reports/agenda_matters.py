@@ -1,4 +1,4 @@
-"""The issued 運用状況 is offered to the council's agenda."""
+"""Offers the issued annual report (運用状況) as a matter for the council's agenda."""
 
 from datetime import date
 
@@ -23,7 +23,10 @@ class Report(Matter):
 
     @classmethod
     def is_among(cls, papers: QuerySet[MeetingPaper], day: date) -> Q:
-        """A report stores no PDF, so its paper is known by the name that the application gave the file."""
+        """Return a filter for the recent annual reports that are already among the meeting `papers`.
+
+        A report stores no PDF, so its paper is recognized by the file name that the application gave it.
+        """
         condition = Q()
         for year in range(fiscal_year.of(day - OFFERED) - 1, fiscal_year.of(day)):
             name = cls(AnnualReport(fiscal_year=year)).file_name

@@ -1,4 +1,4 @@
-"""The forms of moving in: carried-over figures, and which registers are complete."""
+"""Forms for migrating to this application: carried-over figures (移行値), and declaring registers complete."""
 
 from collections.abc import Callable, Mapping
 from datetime import date
@@ -20,14 +20,16 @@ _YEARS_OFFERED = 40
 
 
 class ParsedField(forms.CharField):
-    """A short text that `parse` turns into a number, as an import does; its ValueError is the message."""
+    """A short text field that converts its input to a number with `parse`, as an import does.
+
+    A ValueError from `parse` becomes the validation message.
+    """
 
     def __init__(self, parse: Callable[[str], int | None], **kwargs: Any) -> None:
         super().__init__(max_length=40, widget=forms.TextInput(attrs={"class": "w-date"}), **kwargs)
         self.parse = parse
 
     def clean(self, value: Any) -> Any:
-        """The number."""
         text = super().clean(value)
         try:
             return self.parse(text)
@@ -36,7 +38,7 @@ class ParsedField(forms.CharField):
 
 
 class FiguresForm(TwoColumnForm):
-    """The figures of a year, and their source."""
+    """Base form for a fiscal year's carried-over figures and their source."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -47,42 +49,45 @@ class FiguresForm(TwoColumnForm):
 
     @property
     def values(self) -> dict[str, Any]:
-        """What a service stores."""
+        """The cleaned figures and their source by field name, for a service to store."""
         return {name: self.cleaned_data[name] for name in (*CARRIED_FIGURES, "source") if name in self.fields}
 
 
 class RecordCarriedOverForm(FiguresForm):
-    """移行値の登録."""
+    """The form that records the carried-over figures of a new fiscal year (移行値の登録)."""
 
     fiscal_year = ParsedField(parse_year, label="年度", help_text="例：令和3年度、2021")
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
+        """Return the keyword arguments for `record_carried_over`."""
         return {"year": self.cleaned_data["fiscal_year"], "values": self.values}
 
 
 class EditCarriedOverForm(FiguresForm):
-    """移行値の編集."""
+    """The form that edits a fiscal year's carried-over figures (移行値の編集)."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @staticmethod
     def of(row: CarriedOverYear) -> dict[str, Any]:
-        """What the fields show."""
+        """Return the form's initial values from a year's stored figures."""
         return {name: getattr(row, name) for name in (*CARRIED_FIGURES, "source", "lock")}
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
+        """Return the keyword arguments for the service that saves the figures: `values` and `lock`."""
         return {"values": self.values, "lock": self.cleaned_data["lock"]}
 
 
 class ReportFiguresForm(EditCarriedOverForm):
-    """The figures that a report still lacks; `asked` has what the registers count of each so far."""
+    """The form for the figures that an annual report still lacks.
+
+    `asked` maps each figure's code to the registers' count so far, or None if it is unknown.
+    """
 
     def __init__(self, *args: Any, year: int, asked: Mapping[str, int | None], **kwargs: Any) -> None:
         row = CarriedOverYear.objects.filter(fiscal_year=year).first() or CarriedOverYear()
         super().__init__(*args, **kwargs | {"initial": {"source": row.source, "lock": row.lock}})
-        # What was typed stays, also if a register has come to know it meanwhile.
+        # Keep a field that the user filled in, even if a register has supplied that figure meanwhile.
         for code in CARRIED_FIGURES.keys() - asked.keys() - {name for name in self.data if self.data[name]}:
             self.fields.pop(code, None)
         for code in (code for code, number in asked.items() if number is not None):
@@ -90,7 +95,7 @@ class ReportFiguresForm(EditCarriedOverForm):
 
 
 class DeclareRegistersForm(TwoColumnForm):
-    """台帳の登録完了: for each register, from which year."""
+    """The form that declares from which fiscal year each register is complete (台帳の登録完了)."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -106,13 +111,13 @@ class DeclareRegistersForm(TwoColumnForm):
 
     @staticmethod
     def of(completions: Completions) -> dict[str, Any]:
-        """What the fields show."""
+        """Return the form's initial values from the registers' stored completion status."""
         years = {name: str(row.from_year or "none") for name, row in completions.declared.items()}
         presumed = dict.fromkeys(completions.presumed, _PRESUMED)
         return {**dict.fromkeys(ReportedRegister.values, "none"), **presumed, **years, "lock": completions.lock}
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
+        """Return the keyword arguments for `declare_registers`, omitting registers that stay presumed complete."""
         chosen = {name: self.cleaned_data[name] for name in ReportedRegister.values if name in self.fields}
         years = {name: None if year == "none" else int(year) for name, year in chosen.items() if year != _PRESUMED}
         return {"years": years, "lock": self.cleaned_data["lock"]}

@@ -1,4 +1,4 @@
-"""件数 and 人数 as people type them."""
+"""Parses counts of cases (件数) and persons (人数) as users enter them."""
 
 import re
 
@@ -9,7 +9,10 @@ _COUNT = re.compile(r"(?:延べ)?([0-9]+|[0-9]{1,3}(?:,[0-9]{3})+)(?:\.0+)?(?:�
 
 
 def parse_count(text: str) -> int | None:
-    """1234 for 「１，２３４件」; None for an empty text and for 「不明」. Raises ValueError with a Japanese message."""
+    """Parse a count such as 「１，２３４件」 into 1234. Return None for empty text and for "unknown" (不明).
+
+    Raises ValueError with a Japanese message.
+    """
     folded = counts.folded(text)
     if not folded or folded in counts.UNKNOWN:
         return None

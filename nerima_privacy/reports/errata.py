@@ -1,4 +1,4 @@
-"""正誤表: the published errata of an issued report, and the report's files with them."""
+"""Reads an issued annual report's published errata (正誤表), and appends them to its PDF."""
 
 from collections.abc import Iterable, Sequence
 from hashlib import sha256
@@ -12,31 +12,34 @@ from nerima_privacy.reports.models import AnnualReport, Erratum
 
 
 def standing(report: AnnualReport) -> list[Erratum]:
-    """Oldest first. A line replaces an earlier one about the same words, until it is withdrawn."""
+    """Return the report's errata that are in effect, oldest first.
+
+    An erratum replaces an earlier one about the same place and text, unless it is withdrawn.
+    """
     rows = report.errata.filter(withdrawn_on=None) if report.issued_on else ()
     latest = {(row.place, row.wrong): row for row in rows}
     return sorted(latest.values(), key=lambda row: row.pk)
 
 
 def unpublished(differences: Iterable[Difference], errata: Iterable[Erratum]) -> list[Difference]:
-    """Those that no line says."""
+    """Return the differences that none of the errata states."""
     said = [row.difference for row in errata]
     return [one for one in differences if one not in said]
 
 
 def outdated(differences: Sequence[Difference], errata: Iterable[Erratum]) -> list[Erratum]:
-    """The lines that were taken from the registers, which say something else by now."""
+    """Return the errata that were computed from the registers but are not among the current `differences`."""
     return [row for row in errata if row.is_computed and row.difference not in differences]
 
 
 def fragment(report: AnnualReport, errata: Sequence[Erratum]) -> SafeString:
-    """The sheet; empty without a line."""
+    """Render the errata sheet as HTML, or return an empty string if there are no errata."""
     context = {"report": report, "errata": errata}
     return render_to_string("reports/_sheet_errata.html", context) if errata else SafeString()
 
 
 def appended(content: bytes, report: AnnualReport, allow_missing: bool) -> bytes:
-    """The pages of the report's PDF as they are, then those of its 正誤表; without one, `content` itself.
+    """Return the report's PDF `content` with its errata sheet (正誤表) appended, or unchanged if it has no errata.
 
     Raises MissingGlyphs unless `allow_missing`.
     """

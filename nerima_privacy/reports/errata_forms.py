@@ -1,4 +1,4 @@
-"""The forms of a 正誤表."""
+"""Forms for publishing and withdrawing an annual report's errata (正誤表)."""
 
 from collections.abc import Sequence
 from hashlib import sha256
@@ -34,7 +34,7 @@ class PublishErrataForm(StepForm):
 
     def __init__(self, *args: Any, differences: Sequence[Difference], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        # A key names the very words, so that nothing is published which the person has not seen.
+        # Each key is a hash of the exact text, so that nothing is published that the user has not seen.
         self.lines = {sha256(repr(one).encode()).hexdigest()[:16]: one for one in differences}
         self.fields["chosen"] = _choices("掲載する相違", self.lines, required=False)
         if not self.lines and not self["chosen"].data:

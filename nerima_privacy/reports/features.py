@@ -1,4 +1,4 @@
-"""The module 運用状況."""
+"""Declares the annual report (運用状況) as a feature that a municipality can switch off."""
 
 from nerima_core.organization.features import Module, register
 from nerima_core.web.menu import routes_of

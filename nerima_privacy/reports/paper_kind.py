@@ -1,4 +1,7 @@
-"""The annual report as an outgoing paper. It is known by its year, because it has no row until it is first saved."""
+"""The annual report as an outgoing document that is approved and issued.
+
+It is identified by its fiscal year, because it has no row until it is first saved.
+"""
 
 from datetime import date
 from typing import Any
@@ -58,11 +61,16 @@ class AnnualReports(PaperKind):
         return sheet_use(layouts[sheets.CODE], fiscal_year.last_day(row.fiscal_year), read_values)
 
     def facts(self, row: AnnualReport) -> list[Fact]:
-        """They say what changed; the page is always that of the present registers."""
+        """Return the report's current contents as facts, one for each place in the report.
+
+        They serve only to show what has changed. The page itself is always rendered from the current registers.
+        """
         return [Fact(place, place, words) for place, words in places(sheets.values(row))]
 
     def changes(self, row: AnnualReport, dispatch: Dispatch) -> list[ChangedFact]:
-        """Also a row of a table that has come or gone."""
+        """Return how the report differs from the snapshot in `dispatch`, including table rows that were added or
+        removed.
+        """
         found = between(dict(old.values()), dict(places(sheets.values(row)))) if (old := dispatch.made_from) else []
         return [ChangedFact(one.label, one.before, one.after) for one in found]
 

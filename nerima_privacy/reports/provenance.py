@@ -1,4 +1,4 @@
-"""数の出どころ: whether a figure of a year is counted from a complete register, carried over, or provisional.
+"""Determines whether an annual figure is counted from a complete register, carried over or provisional (数の出どころ).
 
 A carried-over figure replaces the count. The count of a register that is not complete for the year is provisional.
 """
@@ -19,7 +19,7 @@ from nerima_privacy.reports.models import (
 
 CARRIED_OVER, PROVISIONAL = "移行値", "未確定"
 MARK_KEYS = ("carried_over", "carried_over_source", "provisional")
-# The register that each figure counts, where its code is not that of the register.
+# Figure code -> the register that it counts, for figures whose code is not the register's own.
 _REGISTER_OF = {
     "requesters": ReportedRegister.REQUESTS,
     "appeals": ReportedRegister.REQUESTS,
@@ -28,41 +28,52 @@ _REGISTER_OF = {
     "provision_persons": ReportedRegister.PROVISIONS,
     "leak_reports": ReportedRegister.INCIDENTS,
 }
-# An empty register says nothing of these: they are sums of the yearly survey.
+# These are sums from the yearly survey, so an empty register does not make them zero.
 _FROM_SURVEY = {"out_of_purpose_persons", "provision_persons"}
-_PRESUMED = -1  # in the place of a year
+_PRESUMED = -1  # stands in for the year of a register that is presumed complete
 
 
 def register_of(code: str) -> str:
-    """The ReportedRegister of a figure."""
+    """Return the ReportedRegister value of the register that the figure `code` counts."""
     return _REGISTER_OF.get(code, code)
 
 
 def section_of(code: str) -> str:
-    """The section of the report that prints a figure; a module owns it under this name."""
+    """Return the name of the report section that prints the figure `code`.
+
+    A feature owns the section under this name.
+    """
     return "uses" if code in _FROM_SURVEY else str(register_of(code))
 
 
 def mark_in(values: Mapping[str, Any], code: str) -> str:
-    """As `Provenance.mark`, in values that hold the keys of `Provenance.as_data`."""
+    """Return CARRIED_OVER, PROVISIONAL or "" for the figure `code`, from values with the keys of
+    `Provenance.as_data`.
+    """
     if code in values.get("carried_over", ()):
         return CARRIED_OVER
     return PROVISIONAL if code in values.get("provisional", ()) else ""
 
 
 def printed_mark(values: Mapping[str, Any], code: str) -> str:
-    """The mark that a reader sees. Only a report issued without `is_plain` calls a figure carried over."""
+    """Return the mark to print beside the figure `code`: CARRIED_OVER, PROVISIONAL or "".
+
+    The carried-over mark is omitted if the report's values have `is_plain`.
+    """
     mark = mark_in(values, code)
     return "" if mark == CARRIED_OVER and values.get("is_plain") else mark
 
 
 def detail_mark(values: Mapping[str, Any], code: str) -> str:
-    """The mark of a table: it always comes from the register, so it is provisional or a fact."""
+    """Return the mark for the detail table of the figure `code`: PROVISIONAL or "".
+
+    A table is always computed from the register, so it is never carried over.
+    """
     return PROVISIONAL if mark_in(values, code) == PROVISIONAL else ""
 
 
 def marked(words: str, mark: str) -> str:
-    """「498件（移行値）」; of a sentence, the mark stands before its full stop."""
+    """Return `words` with `mark` appended in brackets, as in 「498件（移行値）」, and before a sentence's full stop."""
     if not mark or not words:
         return words
     return f"{words.removesuffix('。')}（{mark}）{'。' * words.endswith('。')}"
@@ -70,7 +81,10 @@ def marked(words: str, mark: str) -> str:
 
 @dataclass(frozen=True)
 class Provenance:
-    """The figures of one year. `counted` is what the registers say, by code; None where they hold nothing."""
+    """The figures of one fiscal year, and where each comes from.
+
+    `counted` maps each figure's code to the registers' count, or to None if they have no data.
+    """
 
     counted: Mapping[str, int | None]
     carried: Mapping[str, int]
@@ -79,7 +93,10 @@ class Provenance:
     trusted: frozenset[str]
 
     def number(self, code: str) -> int | None:
-        """What the report says: the carried-over figure, else the count; 0 of an empty, complete register."""
+        """Return the figure to report: the carried-over value, or else the register's count.
+
+        An empty register that is declared complete gives 0, except for survey sums. None means unknown.
+        """
         if code in self.carried:
             return self.carried[code]
         if self.counted.get(code) is None and code not in _FROM_SURVEY and self._is_exhaustive(register_of(code)):
@@ -87,28 +104,37 @@ class Provenance:
         return self.counted.get(code)
 
     def mark(self, code: str) -> str:
-        """CARRIED_OVER, PROVISIONAL, or empty for a fact and for what is unknown."""
+        """Return CARRIED_OVER or PROVISIONAL for the figure `code`, or "" if it is final or unknown."""
         if code in self.carried:
             return CARRIED_OVER
         return "" if self.counted.get(code) is None or self.is_complete(register_of(code)) else PROVISIONAL
 
     def is_complete(self, register: str) -> bool:
-        """Where its total is carried over, a register is complete if it counts as many."""
+        """Return whether the register is complete for the year.
+
+        If its total is carried over, its own count must equal that total. Otherwise it must be declared or trusted to
+        be complete.
+        """
         if register in self.carried:
             return not self.differs(register)
         return register in self.declared | self.trusted
 
     def differs(self, code: str) -> bool:
-        """Whether the figure is carried over and the register counts otherwise, so that its details are not shown."""
+        """Return whether the figure is carried over and differs from the register's count.
+
+        Its details are then not shown.
+        """
         return code in self.carried and self.carried[code] != (self.counted.get(code) or 0)
 
     @property
     def provisional(self) -> list[str]:
-        """The codes of the counts that are no facts yet."""
+        """The codes of the figures that are counted from an incomplete register."""
         return [code for code in self.counted if self.mark(code) == PROVISIONAL]
 
     def as_data(self) -> dict[str, Any]:
-        """The marks as plain values; a key is there only where it has something to say."""
+        """Return the carried-over figures, their source and the provisional codes as plain data,
+        omitting empty keys.
+        """
         values = (dict(self.carried), self.source, self.provisional)
         return {key: value for key, value in zip(MARK_KEYS, values, strict=True) if value}
 
@@ -117,7 +143,7 @@ class Provenance:
 
 
 class Declarations:
-    """What the office has carried over and declared, for any year; two queries."""
+    """The office's carried-over figures and register completion declarations for all years, read in two queries."""
 
     def __init__(self) -> None:
         self.carried = {row.fiscal_year: row for row in CarriedOverYear.objects.all()}
@@ -128,11 +154,14 @@ class Declarations:
         self._presumed = frozenset(register for register, _ in rows if register not in self._from_year)
 
     def declared(self, year: int) -> frozenset[str]:
-        """The registers that the office has declared complete for the year."""
+        """Return the registers that the office has declared complete for the year."""
         return frozenset(name for name, first in self._from_year.items() if first is not None and first <= year)
 
     def of(self, year: int, counted: Mapping[str, int | None], *, has_issued_table: bool = False) -> Provenance:
-        """Issuing the 年度の表 of the incidents declares their log complete for that year."""
+        """Return the Provenance of a fiscal year, given the registers' counts.
+
+        If the year's table of incidents (年度の表) has been issued, the incident register counts as complete.
+        """
         row = self.carried.get(year)
         figures = {code: number for code in CARRIED_FIGURES if (number := getattr(row, code, None)) is not None}
         trusted = self._presumed | ({ReportedRegister.INCIDENTS} if has_issued_table else set())

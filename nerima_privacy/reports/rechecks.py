@@ -1,4 +1,4 @@
-"""Finds the issued reports whose 正誤表 does not say what the registers say now."""
+"""Finds the issued annual reports whose errata (正誤表) do not match the current registers."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -28,7 +28,11 @@ def _differing_reports(day: date) -> Iterator[AnnualReport]:
 
 
 def _years_from(column: str, written: QuerySet) -> Q:
-    """A request also counts in later years, by its appeals."""
+    """Return a filter for the reports that the `written` history rows may affect: from the earliest year in `column`
+    on.
+
+    Later years are included because a request's appeals count in them.
+    """
     first = with_earlier_states(written).aggregate(first=Min(column))["first"]
     if first is None:  # its parent was struck out, which the parent's own table shows
         return NO_ROW
@@ -36,7 +40,10 @@ def _years_from(column: str, written: QuerySet) -> Q:
 
 
 def _years_of_periods(written: QuerySet) -> Q:
-    """Most writes end an old version today or later, which changes no past year's stock."""
+    """Return a filter for the reports from the earliest fiscal year in which the `written` rows moved a validity date.
+
+    Most writes end an old version today or later, which changes no past year's totals.
+    """
     new_states = set(written.values_list("pk", flat=True))
     states = with_earlier_states(written).order_by("pk")
     periods: dict[int, list[date | None]] = {}

@@ -1,4 +1,4 @@
-"""移行値の表: one row for each fiscal year, in from a file and out again."""
+"""Import and export of the carried-over figures (移行値の表), with one row per fiscal year."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -31,29 +31,28 @@ Faults = dict[str, list[str]]
 
 
 class Count(Value):
-    """件数・人数; an empty cell is no figure."""
+    """The import widget for a count of cases or persons. An empty cell gives None."""
 
     kind = ValueKind.COUNT
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int | None:
-        """The number."""
         return parse_count(plain(value))
 
 
 class Year(Count):
-    """年度, written as 「令和3年度」."""
+    """The import and export widget for a fiscal year, written as in 「令和3年度」."""
 
     kind = ValueKind.NAME
     pattern = re.compile(r"\s*(?:(?:令和|平成|昭和|[RHSＲＨＳ])?\s*(?:\d+|元)\s*年度|[RHSＲＨＳ](?:\d+|元))\s*")
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> int:
-        """The calendar year in which it begins."""
+        """Parse a cell's fiscal year into the calendar year in which it begins."""
         if not plain(value):
             raise ValueError("年度を入力してください（例：令和3年度、2021）。")
         return parse_year(plain(value))
 
     def render(self, value: Any, obj: Any = None, **kwargs: Any) -> str:
-        """Its name."""
+        """Return the fiscal year's label, such as 「令和3年度」, or "" for no value."""
         return fiscal_year.label(value) if value else ""
 
 
@@ -62,7 +61,7 @@ def _figure(code: str, *also: str, note: str = "", released: str = "") -> Column
 
 
 class CarriedOverResource(RegisterResource):
-    """移行値の表. The year is the key."""
+    """The import and export resource for carried-over figures (移行値の表), keyed by fiscal year."""
 
     fiscal_year = Column(
         "fiscal_year",
@@ -102,22 +101,23 @@ class CarriedOverResource(RegisterResource):
     source = model_column(CarriedOverYear, "source")
 
     def get_queryset(self) -> QuerySet:
-        """Every year."""
         return CarriedOverYear.objects.all()
 
     def iter_queryset(self, queryset: QuerySet) -> Iterator[dict[str, Any]]:
-        """The states of the rows."""
+        """Return an iterator over the rows as dicts of their field values."""
         return map(_state, queryset)
 
     def open_book(self, dataset: Dataset) -> None:
-        """The stored years, and those whose report was issued."""
+        """Load the stored carried-over figures, and the years whose report was issued, before the rows are checked."""
         rows = self.get_queryset().select_for_update() if self.locking else self.get_queryset()
         self.stored = {row.fiscal_year: row for row in rows}
         self.issued = set(AnnualReport.objects.filter(status=ReportStatus.ISSUED).values_list("fiscal_year", flat=True))
         self.lines_by_year: dict[int, int] = {}
 
     def find(self, draft: Draft, row: Any) -> Faults:
-        """The stored figures of the row's year, each year once."""
+        """Attach the stored figures of the row's fiscal year to `draft`, and return an error if the file repeats the
+        year.
+        """
         try:
             year = parse_year(plain(row[YEAR]))
         except ValueError:
@@ -128,11 +128,11 @@ class CarriedOverResource(RegisterResource):
         return {} if first == draft.line else {"fiscal_year": [f"{first}行目と同じ年度です。1行にまとめてください。"]}
 
     def title_of(self, draft: Draft, row: Any) -> str:
-        """「令和3年度」."""
+        """Return the label of the draft's fiscal year, such as 「令和3年度」."""
         return Year().render(draft.target("fiscal_year"))
 
     def faults_of(self, draft: Draft) -> Faults:
-        """What the page would refuse."""
+        """Validate the draft's figures as the edit page does, and return the errors by field."""
         row = _row(draft)
         try:
             row.clean_fields()
@@ -141,17 +141,17 @@ class CarriedOverResource(RegisterResource):
         return carried_over_faults(row, self.today)
 
     def check_together(self) -> None:
-        """Say where a change does not reach the report."""
+        """Add a remark to each new or changed year whose report is already issued, and so will not change."""
         for draft in self.drafts:
             if (draft.is_new or draft.changes) and draft.target("fiscal_year") in self.issued:
                 draft.remarks.append(Remark(YEAR, ISSUED))
 
     def kind_of(self, draft: Draft) -> str:
-        """What writing the row would be."""
+        """Return the label for what the import does with the row: 新規 (new) or 訂正 (correction)."""
         return "新規" if draft.is_new else "訂正"
 
     def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
-        """All at once."""
+        """Create the new years and save the changed years in bulk."""
         create_all_as([_row(one) for one in drafts if one.is_new], actor, action="import_register", reason=reason)
         save_all_as([_row(one) for one in drafts if not one.is_new], actor, action="import_register", reason=reason)
 

@@ -1,4 +1,4 @@
-"""The steps to the issued yearly report (発行の手順), from the rules of `reports.services.annual`."""
+"""Lists the steps to issuing the annual report (発行の手順), following the rules of `reports.services.annual`."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -37,7 +37,10 @@ _YEAR, _TABLE, _ISSUE = "年度の集計", "事故の年度別一覧の公表", 
 
 @dataclass(frozen=True)
 class Preparation:
-    """How far the report of a year is. `sheet` holds its values, `may` what the user may do of ACTIONS."""
+    """The progress of a fiscal year's annual report towards being issued.
+
+    `sheet` has the report's values, and `may` the `ACTIONS` that the user is permitted.
+    """
 
     report: AnnualReport
     facts: Facts
@@ -46,7 +49,7 @@ class Preparation:
     may: Collection[str]
     today: date
     has_layout: bool = True
-    request: HttpRequest | None = None  # for the form inside a step
+    request: HttpRequest | None = None  # for rendering the form inside a step
 
     @cached_property
     def is_over(self) -> bool:
@@ -55,11 +58,11 @@ class Preparation:
 
     @property
     def is_ready(self) -> bool:
-        """Whether the report can be issued, if need be with a note."""
+        """Whether the annual report can be issued, possibly with a note that explains a mismatch."""
         return self.is_over and self.has_layout and not awaits_table(self.facts)
 
     def steps(self) -> list[Step]:
-        """All of them; of an issued report only those that it had to take."""
+        """Return the steps to issuing the annual report. For an issued report, return only the required steps."""
         table = [self._table()] if features.is_on("incidents") else []
         if self.report.issued_on:
             note = f"{format_date(self.report.issued_on)}に発行。その後の変更は正誤に表示します。"
@@ -74,7 +77,11 @@ class Preparation:
         return Step(_YEAR, note=f"年度の途中です。{format_date(last_day + timedelta(days=1))}から発行できます。")
 
     def _figures(self) -> Step | None:
-        """Asked once, for a year that was not kept here; who does not know them may still issue."""
+        """Return the step for entering the figures of a year that predates this application, or None if it does not
+        apply.
+
+        It is shown only until figures are first entered. A user who does not know them can still issue the report.
+        """
         asked, year = open_figures(self.facts, self.sheet), self.facts.year
         is_first = is_before_the_move(self.facts) and not self.facts.provenance.carried
         if not (self.is_over and is_first and None in asked.values() and "enter_report_figures" in self.may):
@@ -89,7 +96,11 @@ class Preparation:
         )
 
     def _registers(self) -> Step | None:
-        """Publishing 表6 completes the incidents, and a carried-over total is not overruled by a declaration."""
+        """Return the optional step for declaring the provisional registers complete, or None if there are none.
+
+        Incidents are left out, because publishing their table (表6) completes them. So are registers with a
+        carried-over total, which a declaration does not override.
+        """
         provenance, year = self.facts.provenance, self.facts.year
         codes = (code for code in self.sheet.get("provisional", ()) if features.is_on(section_of(code)))
         registers = set(map(register_of, codes)) - set(provenance.carried)
@@ -161,7 +172,10 @@ class Preparation:
         return Step(_TABLE, unneeded=True, note=note, links=self._figures_link())
 
     def _awaits_request(self) -> bool:
-        """A mismatch needs its reason, which is typed on the page of issue."""
+        """Return whether the step can offer a button that requests the report's approval (決裁) directly.
+
+        It cannot if a cross-check fails, because the reason for the mismatch is entered on the issue page.
+        """
         is_fit = self.has_layout and "issue_annual_report" in self.may and not mismatches(self.checks)
         return is_fit and awaits_request(PAPER_KIND, self.report)
 

@@ -1,4 +1,4 @@
-"""What of the reports can be struck out."""
+"""Declares how a matter with the Commission is struck out (取消し) if it was registered by mistake."""
 
 from django.db.models import Q
 

@@ -1,4 +1,4 @@
-"""How many 課 the report's 延べ人数 come from, where some have not answered the yearly survey."""
+"""Describes how many departments the report's gross counts of persons (延べ人数) cover, if the survey is incomplete."""
 
 from collections.abc import Mapping
 
@@ -10,7 +10,9 @@ SUMS = {"out_of_purpose_persons": "目的外利用", "provision_persons": "外�
 
 
 def coverage(facts: Facts) -> dict[str, str]:
-    """Return in words which of the report's figures are sums of the survey, and over which share of the 課."""
+    """Return two phrases: `sums` names the figures summed from the survey, and `share` says how many departments
+    answered.
+    """
     provenance = facts.provenance
     summed = [code for code in SUMS if code not in provenance.carried and provenance.number(code) is not None]
     return {
@@ -20,20 +22,22 @@ def coverage(facts: Facts) -> dict[str, str]:
 
 
 def gap_values(facts: Facts) -> dict[str, dict[str, str]]:
-    """Return what the report keeps of a gap, which is nothing unless it prints an incomplete sum."""
+    """Return the survey coverage to store in the report's values, or {} unless the report prints an incomplete sum."""
     found = coverage(facts)
     return {KEY: found} if found["sums"] and not facts.persons.is_complete else {}
 
 
 def note(gap: Mapping[str, str] | None) -> str:
-    """Return the sentence that stands under the figures."""
+    """Return the footnote that says that the survey's sums omit departments that did not answer, or ""
+    without a `gap`.
+    """
     if not gap:
         return ""
     return f"{gap['sums']}の延べ人数は、調査の対象とした{gap['share']}の回答の合計であり、未回答の課の分を含まない。"
 
 
 def cautions(year: int) -> list[str]:
-    """Return a sentence for the approver that names the missing 課, if there are any."""
+    """Return a warning for the approver that names the departments yet to submit the year's survey, or []."""
     sheets = list(SurveySheet.objects.filter(survey__fiscal_year=year).select_related("department__parent"))
     missing = [sheet.department.full_name for sheet in sheets if sheet.status != SheetStatus.SUBMITTED]
     if not missing:
@@ -43,6 +47,8 @@ def cautions(year: int) -> list[str]:
 
 
 def is_being_corrected(year: int) -> bool:
-    """Say whether a sheet is back with its 課, so that the sums lack it for the time being."""
+    """Return whether a survey sheet of `year` has been returned to its department, so that the sums lack it for the
+    moment.
+    """
     drafts = SurveySheet.objects.filter(survey__fiscal_year=year, status=SheetStatus.DRAFT)
     return drafts.exclude(return_reason="").exists()

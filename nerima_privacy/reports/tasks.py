@@ -1,4 +1,4 @@
-"""What waits of the correspondence with the Commission, and of a published 正誤表."""
+"""Home page tasks for correspondence with the Commission, outdated errata (正誤表) and the unissued annual report."""
 
 from datetime import datetime, time
 
@@ -16,7 +16,7 @@ from nerima_privacy.reports.corrections import corrections
 from nerima_privacy.reports.models import AnnualReport, CommissionMatter, Erratum, PresumedCompletion, VisitFinding
 from nerima_privacy.reports.rechecks import ISSUED_REPORTS
 
-CONSTANT_TABLES.add(PresumedCompletion._meta.db_table)  # or every dashboard would count an erratum's year again
+CONSTANT_TABLES.add(PresumedCompletion._meta.db_table)  # otherwise every home page would recount each erratum's year
 
 
 @register
@@ -50,7 +50,10 @@ class VisitFindings(TaskSource):
 
 @register
 class OutdatedErrata(TaskSource):
-    """Settled by withdrawing the line, or by publishing the present figure in its place."""
+    """The task source for published errata that do not match the current registers.
+
+    The task is completed by withdrawing the erratum, or by publishing the current figure in its place.
+    """
 
     code, title, order = "errata", "現在の記録と異なる正誤表", 124
     verb = "正誤表を見直す"
@@ -72,7 +75,10 @@ class OutdatedErrata(TaskSource):
 
 @register
 class ReportToIssue(TaskSource):
-    """Last year's, once somebody has begun it, or the municipality has worked with the application in that year."""
+    """The task source for issuing last year's annual report.
+
+    The task appears if someone has begun the report, or if the municipality used the application in that year.
+    """
 
     code, title, order = "report_to_issue", "未発行の運用状況", 122
     verb = "運用状況を発行する"
@@ -84,7 +90,7 @@ class ReportToIssue(TaskSource):
         year = fiscal_year.of(self.day)
         last = AnnualReport.objects.filter(fiscal_year=year - 1)
         in_use = Q(Exists(last)) | Q(started_on__lt=fiscal_year.first_day(year))
-        # A municipality that was set up without the eight questions has no starting day.
+        # A municipality that was set up without the initial setup questions has no start date.
         april = timezone.make_aware(datetime.combine(fiscal_year.first_day(year), time.min))
         was_set_up = Exists(Ward.history.filter(history_date__lt=april))
         has_reported = Exists(AnnualReport.objects.filter(fiscal_year__lt=year - 1).exclude(issued_on=None))

@@ -1,4 +1,7 @@
-"""The keys of a ward on one's own machine: files in VAR_DIR, generated for a database that has no trail yet."""
+"""Stores a ward's secret keys as files in VAR_DIR on a personal machine.
+
+Missing keys are generated if the database has no audit trail yet.
+"""
 
 import os
 import secrets
@@ -22,18 +25,19 @@ _ANY_LINK = "SELECT 1 FROM history_link LIMIT 1"
 
 
 def paths(folder: Path) -> dict[str, Path]:
-    """The file of each setting."""
+    """Return a dict from each key setting's name to its file in `folder`."""
     return {name: folder / file for name, (file, _) in _KEYS.items()}
 
 
 def read(folder: Path, database: dict[str, Any], url: str) -> tuple[dict[str, str], set[str]]:
-    """The value of each setting, and the names of those whose file is missing.
+    """Return the keys by setting name, and the names whose file is missing. Create the files for an unused database.
 
-    A missing key gets a value for this process alone, so that commands can still read; history.keys refuses to write.
+    A key that stays missing gets a temporary value for this process, so that commands can still read. `history.keys`
+    then refuses to write.
     """
     files = paths(folder)
     missing = {name for name, path in files.items() if not path.exists()}
-    # A new SECRET_KEY beside the ward's other keys only ends the sessions.
+    # If the other keys exist, a new SECRET_KEY only ends the current sessions.
     if missing == {"SECRET_KEY"} or (missing and _is_unused(database, url)):
         for name in missing:
             _create(files[name], _KEYS[name][1]())
@@ -45,7 +49,7 @@ def read(folder: Path, database: dict[str, Any], url: str) -> tuple[dict[str, st
 
 
 def _create(path: Path, key: str) -> None:
-    """Nobody reads half a key, and one that another process has just written stays."""
+    """Write `key` to `path` atomically, unless the file exists by then because another process has just written it."""
     draft = path.with_name(f"{path.name}.{os.getpid()}")
     try:
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -66,7 +70,10 @@ def _unusable(folder: Path, error: OSError) -> ImproperlyConfigured:
 
 
 def _is_unused(database: dict[str, Any], url: str) -> bool:
-    """Django is not set up yet, so the drivers are asked. A database that does not answer counts as used."""
+    """Return whether the database has no audit trail yet. An unreachable database counts as used.
+
+    The drivers are called directly, because Django is not set up yet.
+    """
     if url:
         import psycopg
 

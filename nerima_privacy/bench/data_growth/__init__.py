@@ -1,4 +1,4 @@
-"""Compares a ward that has many closed years with one that has a single year (docs/performance.md).
+"""Benchmarks an installation with many past years of data against one with a single year (docs/performance.md).
 
-Start at `comparison.py`. `past_years.py` makes the wards, and `pages.py` lists what is opened in them.
+Start at `comparison.py`. `past_years.py` generates the data, and `pages.py` lists the pages that are measured.
 """

@@ -1,4 +1,7 @@
-"""Takes one case of each kind through the services to its end, on one day. The years are copies of these."""
+"""Runs one case of each kind through the services to completion, on one day.
+
+Past years are filled with their copies.
+"""
 
 from datetime import date, time, timedelta
 from typing import cast
@@ -54,7 +57,7 @@ from registry.records.sheets.kinds import OUTSOURCING
 from registry.records.states import Route
 
 TEXT = "見本：測定用の記載"
-KEPT_YEARS = 30  # so that no request waits for its erasure
+KEPT_YEARS = 30  # so that no request is due for erasure
 _NUMBER = "見本第1号"
 _LOOKS = 4
 
@@ -114,7 +117,10 @@ def accepted_incident(department: Department, day: date, persons: int = 1) -> In
 
 
 def closed_incident(department: Department, day: date, persons: int = 1) -> Incident:
-    """The persons get a notice, and the Commission its two reports if they are many."""
+    """Create an incident affecting `persons` people, and take it through to publication and closing.
+
+    The people get a notice, and the Commission gets its two reports if they are many.
+    """
     incident = accepted_incident(department, day, persons)
     answers = {}
     for question in duties_of(incident, day).answerable:
@@ -158,7 +164,10 @@ def _send_statement(incident: Incident, kind: str, law: str, day: date) -> None:
 
 
 def reported_proposal(department: Department, day: date) -> Proposal:
-    """File an outsourcing that lasts a month, so that the years add nothing to what is in force."""
+    """Create a proposal for an outsourcing, and take it through to its report to the council.
+
+    The outsourcing lasts a month, so past years add nothing to what is in force.
+    """
     activity = ActivityVersion.objects.as_of(day).filter(department=department).earliest("pk")
     proposal = drafting.create_proposal(title=TEXT, department=department, actor=SYSTEM)
     (record,) = drafting.add_records(proposal, kind=OUTSOURCING, activities=[activity], actor=SYSTEM)
@@ -181,7 +190,9 @@ def reported_proposal(department: Department, day: date) -> Proposal:
 
 
 def published_meeting(department: Department, day: date) -> Meeting:
-    """Hold a meeting whose minutes have the utterances of the demo's real minutes."""
+    """Create a closed council meeting with published minutes, whose utterances are copied from the
+    demo's real minutes.
+    """
     speeches = list(Utterance.objects.order_by("position").values("speaker", "text"))
     term = Term.objects.filter(body__key="council").earliest("pk")
     meeting = meetings.create_meeting(

@@ -1,4 +1,4 @@
-"""Makes the two wards, and measures each line in both in turn."""
+"""Builds two installations, with many years of data and with one year, and takes each measurement on both in turn."""
 
 import resource
 import shutil
@@ -26,7 +26,10 @@ _ADMIN_ROUNDS = 15
 
 
 def compare(years: int, rounds: int, say: Callable[[str], None]) -> Result:
-    """Measure every line. `say` hears of each stage as it begins."""
+    """Benchmark an installation with `years` years of data against one with a single year.
+
+    `say` is called with a progress message as each stage begins.
+    """
     with installation() as young:
         say("見本データを取り込んでいます。")
         originals = young.call(measurements.load_demo)
@@ -48,14 +51,21 @@ def compare(years: int, rounds: int, say: Callable[[str], None]) -> Result:
 
 @dataclass(frozen=True)
 class Comparison:
-    """The first of `wards` has `years` closed years, and the second has one."""
+    """The measurements that compare two installations.
+
+    The first of `wards` has `years` past years, and the second has one.
+    """
 
     wards: tuple[BenchInstallation, BenchInstallation]
     years: int
     rounds: int
 
     def operator_lines(self) -> Iterator[Line]:
-        """These read all data, so they may grow as the years do. The upgrade also builds the index of 変更履歴."""
+        """Yield benchmark lines for upgrade, backup, restore, verification and data sizes.
+
+        These involve all data, so they may grow with the number of years. The upgrade also builds the change history's
+        index.
+        """
         for name, command in (("版の更新", _upgrade), ("バックアップ", _back_up), ("復元", _restore)):
             elapsed, cpu = zip(*map(command, self.wards), strict=True)
             yield self._growing(f"{name}：経過時間", elapsed)
@@ -70,7 +80,10 @@ class Comparison:
         yield self._growing("バックアップの大きさ", sizes, MEGABYTES)
 
     def daily_lines(self) -> Iterator[Line]:
-        """The night comes first, as it does before a working day."""
+        """Yield benchmark lines for the nightly job, reminders, pages and erasing a request.
+
+        The nightly job runs first, as it does before a working day.
+        """
         yield self._growing("夜間の処理", [ward.call(measurements.run_night).milliseconds for ward in self.wards])
         yield from self._flat("要対応の通知", measurements.send_reminders, rounds=1)
         yield self._calendar_line()
@@ -98,7 +111,10 @@ class Comparison:
 
 
 def _in_turn(sides: Sequence[Callable[[], Cost]], rounds: int) -> list[tuple[Cost, ...]]:
-    """Return the costs of each side, after a warm-up unless there is only one round."""
+    """Call the sides alternately for `rounds` rounds, and return each side's costs.
+
+    Warms up unless there is one round.
+    """
     if rounds > 1:
         for side in sides:
             side()
@@ -119,7 +135,7 @@ def _back_up(ward: BenchInstallation) -> tuple[float, float]:
 
 
 def _backup_of(ward: BenchInstallation) -> Path:
-    return max(ward.folder.glob("*.age"))  # their names hold the time
+    return max(ward.folder.glob("*.age"))  # the file names contain a timestamp
 
 
 def _restore(ward: BenchInstallation) -> tuple[float, float]:
@@ -130,7 +146,10 @@ def _restore(ward: BenchInstallation) -> tuple[float, float]:
 
 
 def _timed(ward: BenchInstallation, *arguments: str) -> tuple[float, float]:
-    """Return the elapsed and the CPU milliseconds of a command. The latter lack the share of PostgreSQL's server."""
+    """Run a management command, and return its elapsed and CPU time in milliseconds.
+
+    The CPU time excludes the PostgreSQL server's.
+    """
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
     elapsed = milliseconds(partial(ward.manage, *arguments))
     after = resource.getrusage(resource.RUSAGE_CHILDREN)

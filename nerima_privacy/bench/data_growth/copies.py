@@ -1,6 +1,7 @@
-"""Records what the services write for one case, and writes copies of it on other days, history and all.
+"""Records the rows that the services write for one case, and inserts copies on other dates, including their history.
 
-The services would take hours for ten years. A copy keeps the texts, the encryption key and the PDFs of its original.
+Running the services for ten years of cases would take hours. A copy keeps its original's texts, encryption key and
+PDFs.
 """
 
 from collections import defaultdict
@@ -36,14 +37,14 @@ _TOLD_DAYS = ("occurred", "known", "発生日", "発覚日", "知った日")
 
 
 class Copy(NamedTuple):
-    """A copy begins on `day`. Its `serial` is its number, which no other copy of its kind has."""
+    """The start date and serial number for one copy of a case. No other copy of its kind has the same `serial`."""
 
     day: date
     serial: int
 
 
 class _Row(NamedTuple):
-    """`stored` has every column as the database holds it, and `values` as Django reads it."""
+    """One recorded row. `stored` has each column's raw database value, and `values` has it as Django converts it."""
 
     stored: Values
     values: Values
@@ -51,7 +52,7 @@ class _Row(NamedTuple):
 
 @dataclass(frozen=True)
 class Original:
-    """The rows of a case of `model` that began on `day`, by their register or history table."""
+    """The recorded rows of one case of `model` that began on `day`, keyed by their model or history model."""
 
     model: type[Model]
     day: date
@@ -64,7 +65,10 @@ class Original:
 
 @transaction.atomic
 def record(work: Callable[[], Model], day: date) -> Original:
-    """Keep the rows that `work` adds, and roll them back. It returns its case."""
+    """Run `work`, return the rows that it added as an Original, and roll them back.
+
+    `work` must return the case that it creates.
+    """
     last_link = _last_key(Link)
     last_case_key = _last_key(CaseKey)
     case = work()
@@ -94,7 +98,7 @@ def _read(rows: QuerySet) -> list[_Row]:
 
 @transaction.atomic
 def write(original: Original, copies: Sequence[Copy]) -> None:
-    """Insert the copies. The commit signs their history rows and writes their search documents."""
+    """Insert the copies of a recorded case. The commit signs their history rows and writes their search documents."""
     last_keys = {table: _last_key(table) for table in original.rows}
     new_rows: dict[type[Model], list[Values]] = defaultdict(list)
     for index, copy in enumerate(copies):
@@ -116,7 +120,7 @@ def write(original: Original, copies: Sequence[Copy]) -> None:
 def _changes(
     original: Original, table: type[Model], values: Values, copy: Copy, keys: Mapping[tuple[object, object], int]
 ) -> Values:
-    """Return the columns in which the copy differs, as the database takes them."""
+    """Return the columns in which the copy differs from the original row, as database values."""
     register = _register_of(table)
     targets = _foreign_keys(table) | _paper_keys(original, register, values)
     database = connections["default"]
@@ -132,12 +136,12 @@ def _changes(
             changes[name] = copy.serial
         elif (
             register in (FactRecord, AccountVersion) and name == "facts"
-        ):  # with its original's days it would be a task
+        ):  # with the original's dates, the copy would appear as a to-do item
             days = [key for key in _TOLD_DAYS if cast(Values, value).get(key)]
             told = cast(Values, value) | dict.fromkeys(days, PartialDate.of(copy.day).told())
             changes[name] = _fields(table)[name].get_db_prep_save(told, database)
         elif isinstance(value, time):
-            changes[name] = str(value)  # SQLite's driver reads a time, but does not write one
+            changes[name] = str(value)  # SQLite's driver can read a time but cannot write one
         elif isinstance(value, UUID):
             changes[name] = uuid5(value, str(copy.serial)).hex
         elif isinstance(value, date | PartialDate):
@@ -164,7 +168,10 @@ def _foreign_keys(table: type[Model]) -> dict[str, object]:
 
 
 def _paper_keys(original: Original, register: type[Model], values: Values) -> dict[str, object]:
-    """Two tables name a paper by its kind and a plain number."""
+    """Return the target model of each plain integer column that points to a document or its case.
+
+    Dispatch and KeptPaper identify a document by its kind and id instead of a foreign key.
+    """
     if register is Dispatch:
         return {"row": kinds.get(str(values["kind"])).model, "case": original.model}
     if register is KeptPaper:
@@ -181,7 +188,10 @@ def _last_key(table: type[Model]) -> int:
 
 
 def _insert(table: type[Model], rows: Iterable[Values]) -> None:
-    """`bulk_create` would prepare every value of every copy again, and encrypt what is encrypted already."""
+    """Insert the rows with raw SQL, and reset the table's sequence.
+
+    `bulk_create` would prepare every value again, and encrypt values that are already encrypted.
+    """
     columns = ", ".join(f'"{field.column}"' for field in _fields(table).values())
     marks = ", ".join(["%s"] * len(_fields(table)))
     statement = f'INSERT INTO "{table._meta.db_table}" ({columns}) VALUES ({marks})'  # noqa: S608

@@ -1,6 +1,6 @@
-"""A throw-away installation with a process of its own, so that two can be measured in turn.
+"""Provides temporary installations, each with its own process, so that two can be measured in turn.
 
-Its process imports this module before it has its own environment, so no import here may read a setting.
+Such a process imports this module before its environment is set, so no import here may read a setting.
 """
 
 import gc
@@ -26,7 +26,10 @@ _INHERITED = ("PATH", "HOME", "LANG", "LC_", "TMPDIR", "PG", "PYTHON")
 
 
 class BenchInstallation:
-    """Keeps its keys and files in `folder`, and also its database unless `database` names one in PostgreSQL."""
+    """A temporary installation for benchmarking, with its keys and files in `folder`.
+
+    Its database is in `folder` too, unless `database` names one in PostgreSQL.
+    """
 
     def __init__(self, folder: Path, database: str) -> None:
         self.folder = folder
@@ -35,7 +38,7 @@ class BenchInstallation:
         self.environment["DJANGO_SETTINGS_MODULE"] = "nerima_privacy.bench.data_growth.settings"
         self.environment["VAR_DIR"] = str(folder)
         if database:
-            # In a URL of libpq, the last `dbname` replaces the path.
+            # In a libpq URL, the last `dbname` parameter overrides the path.
             separator = "&" if "?" in settings.DATABASE_URL else "?"
             self.environment["DATABASE_URL"] = f"{settings.DATABASE_URL}{separator}dbname={database}"
         self._process: ProcessPoolExecutor | None = None
@@ -47,7 +50,7 @@ class BenchInstallation:
         return self._process.submit(function, *args, **kwargs).result()
 
     def manage(self, *arguments: str) -> None:
-        """Run a command as the operator would."""
+        """Run a management command for this installation in a subprocess, as an operator would."""
         command = [sys.executable, str(settings.BASE_DIR / "manage.py"), *arguments]
         subprocess.run(command, env=self.environment, check=True, stdout=subprocess.DEVNULL)  # noqa: S603
 
@@ -86,6 +89,6 @@ def _set_up(environment: dict[str, str]) -> None:
     os.environ.clear()
     os.environ.update(environment)
     django.setup()
-    # As in the server's processes.
+    # Use the same garbage collector settings as the server's processes.
     gc.freeze()
     gc.set_threshold(10_000)

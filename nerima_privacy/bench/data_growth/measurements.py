@@ -1,4 +1,7 @@
-"""What runs inside a ward's process. Times are CPU times, which other work on the machine hardly changes."""
+"""The measurements that run inside a benchmark installation's process.
+
+Times are CPU times, which other load on the machine hardly affects.
+"""
 
 import time
 from collections.abc import Callable
@@ -36,7 +39,7 @@ class Cost(NamedTuple):
 
 
 def load_demo() -> past_years.Originals:
-    """Fill an empty database with the demo, and return the cases of which its years will be copies."""
+    """Fill an empty database with the demo data, and return the recorded cases from which past years will be copied."""
     call_command("migrate", verbosity=0)
     load_ward("nerima")
     originals = past_years.record_originals()
@@ -59,7 +62,7 @@ def cost_of(work: Callable[[], object]) -> Cost:
 
 
 def _cpu_seconds() -> float:
-    """Add PostgreSQL's process to this one, if it is reached by a socket of this machine."""
+    """Return this process's CPU time in seconds, plus the PostgreSQL backend's if it is connected by a Unix socket."""
     seconds = time.process_time()
     if connection.vendor == "postgresql":
         connection.ensure_connection()

@@ -1,4 +1,4 @@
-"""Lists the pages of daily work: each role's lists and searches, and the office's desks."""
+"""Lists the everyday pages that the benchmark opens: each role's lists and searches, and the office's case pages."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -30,12 +30,12 @@ ROLES = {
     "kansa": "監査",
     "kanri": "管理者",
 }
-_WORD = "個人情報"  # it is in every year's minutes and contracts
+_WORD = "個人情報"  # a search term that occurs in every year's minutes and contracts
 
 
 @dataclass(frozen=True)
 class Visit:
-    """A user opens `url`. `before` is called first, and is not measured."""
+    """One page request to measure, in which a user opens `url`. `before` is called first and is not measured."""
 
     label: str
     username: str
@@ -48,7 +48,7 @@ class Visit:
 
 
 def visits() -> list[Visit]:
-    """Return all visits, with those that follow a write at the end."""
+    """Return all page visits to measure, with those that are preceded by a write at the end."""
     found = [visit for username in ROLES for visit in _of_role(username)]
     return [*found, *_of_office(), *_after_writes()]
 

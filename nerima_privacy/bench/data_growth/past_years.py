@@ -1,4 +1,4 @@
-"""Gives the demo ward closed years before the present one. They add nothing that is open."""
+"""Fills the demo municipality with past fiscal years of completed cases. They add no open work."""
 
 from collections.abc import Callable
 from datetime import date, timedelta
@@ -25,7 +25,10 @@ from registry.records.models import Partner
 
 
 class Volumes(NamedTuple):
-    """What one year adds. `leaks` are those of the incidents that are reported to the Commission."""
+    """The number of each kind of record that one past year adds.
+
+    `leaks` is how many of the `incidents` are reported to the Commission.
+    """
 
     requests: int = 335
     incidents: int = 60
@@ -46,24 +49,28 @@ _CASES: dict[str, Callable[[Department, date], Model]] = {
     "meetings": cases.published_meeting,
     "audits": cases.finished_audit,
 }
-_DAYS_WITH_CASES = 320  # so that each ends within its year
-FIRST_SERIAL = 1000  # beyond the demo's own numbers
+_DAYS_WITH_CASES = 320  # so that each case ends within its fiscal year
+FIRST_SERIAL = 1000  # higher than the demo's own serial numbers
 Originals = dict[str, copies.Original]
 
 
 def record_originals() -> Originals:
-    """Call it on the demo's papers alone, where no paper needs an approval yet."""
+    """Record one completed case of each kind, for copying into past years.
+
+    Call it before the demo's samples are loaded, while documents need no approval yet.
+    """
     scenario = scenario_of("nerima", timezone.localdate())
     day = scenario.into(scenario.last_year, 7)
     department = scenario.departments["collection"]
-    Partner(name=cases.TEXT, token=uuid4()).save_as(SYSTEM, action=ACTION)  # or each copied proposal would add it
+    # otherwise each copied proposal would add this partner
+    Partner(name=cases.TEXT, token=uuid4()).save_as(SYSTEM, action=ACTION)
     connection.finish()  # type: ignore[attr-defined]
     with scenario.acting(Role.OFFICE, day):
         return {kind: copies.record(partial(work, department, day), day) for kind, work in _CASES.items()}
 
 
 def add_years(originals: Originals, count: int, volumes: Volumes) -> None:
-    """Fill the last `count` fiscal years, and issue their reports."""
+    """Fill the `count` fiscal years before the current one with data, and issue their annual reports."""
     scenario = scenario_of("nerima", timezone.localdate())
     years = range(scenario.year - count, scenario.year)
     departments = yearly_data.sections(volumes.self_checks)

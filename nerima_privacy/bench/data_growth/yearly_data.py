@@ -1,4 +1,4 @@
-"""Writes in bulk what comes round every year: the renewal of contracts, and the safeguards."""
+"""Bulk-creates the benchmark data that recurs every year: contract renewals and safeguards (安全管理措置)."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -31,7 +31,7 @@ from registry.records.states import Route, Status
 
 
 def sections(count: int) -> list[Department]:
-    """Return so many 課, and add those that the ward lacks."""
+    """Return `count` current sections (課), creating sample sections if the ward has too few."""
     found = list(Department.objects.filter(kind=DepartmentKind.SECTION, valid_to=None).order_by("pk")[:count])
     names = [f"見本第{number}課" for number in range(len(found), count)]
     return found + written(
@@ -40,7 +40,10 @@ def sections(count: int) -> list[Department]:
 
 
 def contracts(count: int, this_year: int) -> list[OutsourcingVersion]:
-    """Return outsourcings that have one version. Its start moves to this year, so that others can precede it."""
+    """Return up to `count` outsourcings that have a single version, and save April 1 of `this_year` as their start.
+
+    The later start leaves room for versions of earlier years.
+    """
     april = fiscal_year.first_day(this_year)
     single = OutsourcingVersion.objects.as_of(april).filter(replaces=None, replaced_by=None)
     versions = list(single.select_related("proposal").order_by("pk")[:count])
@@ -51,7 +54,10 @@ def contracts(count: int, this_year: int) -> list[OutsourcingVersion]:
 
 
 def add_renewals(present: Sequence[OutsourcingVersion], year: int) -> None:
-    """Give each contract its version of `year`, and the approved 年度更新 that ended it. Call it oldest year first."""
+    """Give each contract a past version for fiscal `year`, and the approved renewal (年度更新) that ended that version.
+
+    Call this for the oldest year first.
+    """
     by_department: dict[int, list[OutsourcingVersion]] = defaultdict(list)
     for version in present:
         by_department[version.proposal.department_id].append(version)
@@ -100,7 +106,7 @@ def _version_of_year(present: OutsourcingVersion, proposal: Proposal, position: 
 
 
 def add_safeguards(departments: Sequence[Department], trainees: int, year: int) -> None:
-    """Add a closed year in which every 課 has checked itself, and every designated person was trained."""
+    """Add a closed year of safeguards in which every department submitted its self-check and all trainees attended."""
     april = fiscal_year.first_day(year)
     next_april = fiscal_year.first_day(year + 1)
     day = april + timedelta(days=200)

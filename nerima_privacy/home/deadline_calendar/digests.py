@@ -1,4 +1,4 @@
-"""Keeps a calendar file readable: where one category has many deadlines, a month's are one event."""
+"""Keeps a calendar file readable by merging a busy category's deadlines into one event per month."""
 
 from collections import Counter, defaultdict
 from collections.abc import Sequence
@@ -11,12 +11,15 @@ from nerima_core.common.wareki import format_date
 from nerima_core.web.tasks import Calendar, Due
 from nerima_core.web.tasks.sources import MANY
 
-MOST_IN_A_FILE = 24  # of one category
+MOST_IN_A_FILE = 24  # deadlines per category, above which they are merged
 _MOST_LISTED = 50
 
 
 def digested(dues: Sequence[Due], today: date, department: str = "") -> list[Due]:
-    """Return `dues` with the crowded months joined. Legal deadlines and appointments always stay apart."""
+    """Return `dues` sorted by day, with a busy category's deadlines merged into one entry per month.
+
+    Its overdue deadlines form one entry of their own. Legal deadlines and events are never merged.
+    """
     totals = Counter(due.category for due in dues)
     entries = []
     by_month: dict[tuple[Calendar, date | None], list[Due]] = defaultdict(list)
@@ -36,7 +39,10 @@ def digested(dues: Sequence[Due], today: date, department: str = "") -> list[Due
 
 
 def _digest(members: Sequence[Due], month: date | None, today: date, department: str) -> Due:
-    """Put a month's deadlines on the first of their days, and the overdue ones on today, where they are seen."""
+    """Merge `members` into one calendar entry, dated on the earliest of their days.
+
+    `month` is None for overdue deadlines, whose entry is dated today so that it is seen.
+    """
     category = members[0].category
     query = {"sort": category.code}
     if department:

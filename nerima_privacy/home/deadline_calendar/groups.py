@@ -1,4 +1,4 @@
-"""Many alike are one entry of the calendar. A legal deadline always has its own."""
+"""Merges many deadlines of one category into one calendar entry. Legal deadlines are never merged."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Sequence
@@ -11,9 +11,10 @@ from nerima_core.web.tasks.sources import MANY
 def grouped(
     dues: Sequence[Due], url_of: Callable[[Due, str], str], *, by_department: bool = False, most: int = MANY
 ) -> list[Due]:
-    """`dues` with the legal ones first; of a category with more than `most`, one entry, or one for each department.
+    """Return `dues` with the legal deadlines first, and the others merged in each category that has over `most`.
 
-    `url_of(first, department)`: where such an entry's members are listed.
+    Such a category becomes one entry, or one per department with `by_department`. `url_of(first, department)` returns
+    the URL that lists a merged entry's members.
     """
     counts = Counter(due.category for due in dues)
     groups: dict[Hashable, list[Due]] = defaultdict(list)

@@ -1,4 +1,7 @@
-"""Sample 特定個人情報保護評価: the 事務 of the real papers assessed again last year, and a new one under way."""
+"""Sample privacy impact assessments (特定個人情報保護評価).
+
+The assessed works (事務) from the real published documents are reassessed last year, and a new one is in progress.
+"""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -13,7 +16,10 @@ from registry.activities.demo import MARK
 
 
 def load_assessments(scenario: Scenario) -> None:
-    """Last year's rounds give the report its 第三者点検."""
+    """Create the sample assessments: reassessments completed last year, and one in progress.
+
+    Last year's give the annual report its third-party reviews (第三者点検).
+    """
     for place, item in enumerate(scenario.data["assessments"]):
         _renew(scenario, item, 150 + 40 * place)
     _start(scenario, scenario.data["running_assessment"])

@@ -1,4 +1,4 @@
-"""Sample audits: a settled one whose finding is still open, and a planned one."""
+"""Sample audits: a finalized one whose finding is still open, and a planned one."""
 
 from datetime import date
 
@@ -12,7 +12,7 @@ from registry.activities.demo import MARK
 
 
 def load_audits(scenario: Scenario) -> None:
-    """Of the departments that the fixture names."""
+    """Create one finalized and one planned sample audit, for the departments that the fixture names."""
     plan, day = scenario.data["audits"], scenario.ago(18)
     audit = _plan(scenario, plan["settled"], day)
     items = list(AuditItem.objects.as_of(day))

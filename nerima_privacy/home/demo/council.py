@@ -1,4 +1,4 @@
-"""A sample 期 of the council with its members, and three meetings: one held, one to open and one to prepare."""
+"""A sample council term (期) with its members and three meetings: a past one, one today and an upcoming one."""
 
 from collections.abc import Sequence
 from datetime import date, time
@@ -31,16 +31,16 @@ from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter
 from registry.activities.demo import MARK
 from registry.records.models import Proposal
 
-# The samples count terms of two years on from the one term that a source names.
+# A source names only one term. The samples count two-year terms onward from it.
 KNOWN_TERM, KNOWN_YEAR, TERM_YEARS = 7, 2012, 2
 OPENS_AT, CLOSES_AT = time(14), time(15, 30)
 DAYS_AHEAD = 24
-PAPERS_DUE_IN_DAYS = 2  # so soon that the coming meeting is a row of the secretariat's home
-PAPERS_DUE_DAYS_AGO = 21  # before any waiting matter arose, so that each waits for the coming meeting
+PAPERS_DUE_IN_DAYS = 2  # soon enough for the upcoming meeting to be a row on the secretariat's home page
+PAPERS_DUE_DAYS_AGO = 21  # before any pending item arose, so that all are left for the upcoming meeting
 
 
 def load_council(scenario: Scenario, proposals: Sequence[Proposal]) -> None:
-    """`proposals` are reported to the coming meeting."""
+    """Create the sample council term, members and meetings, with `proposals` as reports at the upcoming meeting."""
     _end_known_term()
     term = _term(scenario)
     _held_meeting(scenario, term)
@@ -50,7 +50,10 @@ def load_council(scenario: Scenario, proposals: Sequence[Proposal]) -> None:
 
 
 def _end_known_term() -> None:
-    """No source says when it ended; without an end its real members would sit in today's council."""
+    """Give the one real council term an invented end date.
+
+    No source says when it ended, and without an end its real members would sit on today's council.
+    """
     term = Term.objects.get(body__key="council", number=KNOWN_TERM)
     term.ends_on = fiscal_year.last_day(KNOWN_YEAR + TERM_YEARS - 1)
     term.source_note += f"。{SAMPLE}：期の終期"
@@ -60,7 +63,7 @@ def _end_known_term() -> None:
 def _term(scenario: Scenario) -> Term:
     passed = (scenario.year - KNOWN_YEAR) // TERM_YEARS
     first = KNOWN_YEAR + passed * TERM_YEARS
-    # Late in March the coming meeting is in the next fiscal year, and still of this term.
+    # In late March the upcoming meeting falls in the next fiscal year, and the term must still cover it.
     last = max(first + TERM_YEARS - 1, fiscal_year.of(scenario.ahead(DAYS_AHEAD)))
     term = Term(
         body=Body.objects.get(key="council"),
@@ -97,7 +100,10 @@ def _held_meeting(scenario: Scenario, term: Term) -> None:
 
 
 def _todays_meeting(scenario: Scenario, term: Term) -> None:
-    """On the day of loading even where that is a holiday, because no meeting opens before its day."""
+    """Create a sample council meeting dated today, with its agenda and the members' replies.
+
+    It is dated today even on a holiday, because a meeting cannot be opened before its day.
+    """
     meeting = _meeting(term, scenario.today, scenario.before(PAPERS_DUE_DAYS_AGO))
     block = agenda.add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
     office = scenario.departments["disclosure"]

@@ -1,4 +1,4 @@
-"""The sample custom field 保存期間, with a value on each sample activity."""
+"""A sample custom field for the retention period (保存期間), with a value on each sample activity."""
 
 from itertools import cycle
 

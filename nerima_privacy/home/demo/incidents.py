@@ -1,4 +1,4 @@
-"""Sample incidents: closed ones of last year and this, and an open one at each stage."""
+"""Sample incidents: closed ones from last fiscal year and this one, and an open one at each stage."""
 
 from collections.abc import Iterator, Mapping
 from datetime import date, timedelta
@@ -33,7 +33,7 @@ DAYS_TO_CLOSE = 30
 
 
 def load_closed_incidents(scenario: Scenario) -> None:
-    """Spread over last year, and in another order over this year so far."""
+    """Create closed sample incidents, spread over last fiscal year and, in reverse order, over this year so far."""
     items = scenario.data["closed_incidents"]
     cases = [*_closed(scenario, scenario.last_year, items), *_closed(scenario, scenario.year, items[::-1])]
     take_over(cases, actor=SYSTEM, reason=SAMPLE)
@@ -69,7 +69,10 @@ def _closed(scenario: Scenario, year: int, items: list[Mapping[str, Any]]) -> It
 
 
 def _published_on(day: date, today: date) -> PartialDate | str:
-    """With the batch after its half-year, by today at the latest; empty while the half-year runs."""
+    """Return the publication date of a sample incident that occurred on `day`, or "" while its half-year is running.
+
+    Incidents are published as a batch in the month after the half-year. The date is never later than `today`.
+    """
     year = fiscal_year.of(day)
     next_half = date(year, 10, 1) if day < date(year, 10, 1) else fiscal_year.first_day(year + 1)
     if today < next_half:
@@ -78,9 +81,13 @@ def _published_on(day: date, today: date) -> PartialDate | str:
 
 
 def load_open_incidents(scenario: Scenario) -> None:
-    """Reported by its department, or accepted and judged: a head applies where the facts say so."""
+    """Create the open sample incidents, each either just reported, or accepted and judged.
+
+    In a judged incident, a reporting criterion (号) is answered yes if the facts suggest it, and otherwise no.
+    """
     for item in scenario.data["open_incidents"]:
-        # It happened at work, but may come to light on a closed day. Else a holiday would use up the 速報's days.
+        # An incident occurs on a working day but may be noticed on a closed day. Otherwise holidays would use up the
+        # days for the prompt report (速報).
         day = max(scenario.today - timedelta(days=item["days"]), fiscal_year.first_day(scenario.year))
         incident = reporting.report_incident(
             department=scenario.departments[item["department"]],

@@ -1,4 +1,4 @@
-"""Loading a demo ward: the real papers, the samples around today, and what is left to finish after the commit."""
+"""Loads a demo ward: data from real documents, samples dated around today, and the steps after the commit."""
 
 import json
 import uuid
@@ -45,9 +45,10 @@ _READ_AFTER = timedelta(days=6)
 
 
 def load_demo(ward: str, *, in_background: bool = False) -> None:
-    """The papers and the samples, whole or not at all; then `finish`.
+    """Load the demo ward's real documents and its samples in one transaction, then run `finish`.
 
-    `in_background` leaves that, and the PDFs of issued papers, to the worker. Raises DatabaseFilled.
+    With `in_background`, the worker runs `finish` and prints the PDFs of issued documents. Raises DatabaseFilled if the
+    database is not empty.
     """
     today = timezone.localdate()
     with transaction.atomic(), issued_pdfs.printed_later() if in_background else nullcontext():
@@ -64,7 +65,7 @@ def load_demo(ward: str, *, in_background: bool = False) -> None:
 
 @transaction.atomic
 def load_samples(ward: str, today: date) -> None:
-    """Add the samples to the demo ward `ward` as `records.demo.demo.load_ward` has left it."""
+    """Add the sample data to the demo ward, which `records.demo.demo.load_ward` must have loaded already."""
     scenario = scenario_of(ward, today)
     with request_id(uuid.uuid4().hex):
         load_settings(scenario)
@@ -78,7 +79,7 @@ def load_samples(ward: str, today: date) -> None:
         requests.load_finished_requests(scenario)
         incidents.load_closed_incidents(scenario)
         surveys.load_last_survey(scenario)
-        Notice.objects.filter(read_at=None).update(read_at=timezone.now())  # of what is over
+        Notice.objects.filter(read_at=None).update(read_at=timezone.now())  # these concern finished cases
 
         proposals.load_activity(scenario)
         assessments.load_assessments(scenario)
@@ -95,9 +96,10 @@ def load_samples(ward: str, today: date) -> None:
 
 @task()
 def finish(ward: str, loaded_on: str) -> None:
-    """Issue last year's report, verify and index the trail. All need the committed chain, and no first page needs them.
+    """Finish loading the demo: issue last year's annual report, then verify and index the audit trail.
 
-    The queue may run it twice, and a user may be quicker: what is done already stays.
+    These steps need the committed chain, and the first pages do not need them. The queue may run this twice, or a user
+    may do a step first, so completed steps are skipped.
     """
     scenario = scenario_of(ward, date.fromisoformat(loaded_on))
     with request_id(uuid.uuid4().hex):
@@ -112,7 +114,7 @@ def _ask_for_approvals() -> None:
 
 
 def _play_stories(scenario: Scenario) -> None:
-    """Load all that the demo's users did themselves."""
+    """Load the sample actions that are attributed to the demo's users, in chronological order."""
     timeline = Timeline(scenario)
     timeline.add(registers.import_linkages(scenario), *past_stories(scenario), *proposals.stories(scenario))
     timeline.add(_draw_up_disposal(scenario))
@@ -130,7 +132,7 @@ def _draw_up_disposal(scenario: Scenario) -> Story:
 
 
 def scenario_of(ward: str, today: date) -> Scenario:
-    """The samples of a ward that has a fixture of them."""
+    """Return the Scenario for the ward's fixture of samples, which must exist."""
     return Scenario(ward, json.loads(_fixture(ward).read_text(encoding="utf-8")), today)
 
 

@@ -1,4 +1,4 @@
-"""A sample original at the step 写しの作成: two pages with a text layer, so that reading them needs no OCR."""
+"""A sample original document for the redaction step (写しの作成). Its two pages have a text layer, so need no OCR."""
 
 from datetime import date
 
@@ -21,7 +21,7 @@ th { width: 22mm; white-space: nowrap }
 
 
 def sample_record(requester: str, day: date) -> bytes:
-    """The PDF."""
+    """Return the PDF of a sample consultation record about `requester`."""
     from weasyprint import CSS, HTML
 
     html = render_to_string("home/sample_record.html", {"requester": requester, "day": day})
@@ -29,6 +29,9 @@ def sample_record(requester: str, day: date) -> bytes:
 
 
 def attach_record(document: Document, requester: str, day: date) -> None:
-    """Attached and read; its suggestions wait for the visitor."""
+    """Attach the sample PDF to `document` as its original, and read its text.
+
+    The redaction suggestions are left for the demo's visitor to review.
+    """
     attach_original(document, name="見本：相談記録.pdf", content=sample_record(requester, day), actor=SYSTEM)
     read_waiting_pages(document, lambda done, total: None)

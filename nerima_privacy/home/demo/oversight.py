@@ -1,4 +1,4 @@
-"""Samples of oversight: an inspection's checks, the rotation, a visit of the Commission, notices and complaints."""
+"""Sample oversight data: an inspection's checks, the audit rotation, a Commission visit, form notices, complaints."""
 
 from datetime import timedelta
 
@@ -20,7 +20,10 @@ from registry.records.models import SupervisionEntry
 
 
 def load_oversight(scenario: Scenario) -> None:
-    """After the audits and the incidents, which decide the order of the rotation."""
+    """Create the sample audit rotation, inspection checks, Commission visit, collecting forms and complaints.
+
+    Call this after loading the audits and the incidents, which determine the order of the rotation.
+    """
     plan_rotation(first_year=scenario.year, years=3, actor=SYSTEM, on=scenario.today)
     checks = [{"item": item, "result": "met", "note": ""} for item in check_items(scenario.today)[CLAUSES]]
     for entry in SupervisionEntry.objects.filter(kind=INSPECTION, text__startswith=MARK).order_by("pk")[:1]:

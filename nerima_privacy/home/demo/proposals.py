@@ -1,4 +1,4 @@
-"""Sample proposals, one at each stage, and the sample steps that settle those of the real papers."""
+"""Sample proposals, one at each stage, and invented steps that complete the proposals from the real documents."""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -26,12 +26,15 @@ from registry.records.review.services.comments import comment_on_proposal
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from registry.records.states import Route, Status
 
-# Under the Act, which lets the council be told of a proposal that it can no longer be asked about.
+# A day under the Act, which allows reporting a proposal to the council where consulting it is not possible.
 OLD_ONES_REPORTED_ON = date(2023, 5, 22)
 
 
 def settle_old_proposals(scenario: Scenario) -> None:
-    """Report what the papers leave accepted, and inspect what they leave in force. Neither changes a sheet."""
+    """Mark the accepted proposals from the real documents as reported to the council, and add overdue inspections.
+
+    The inspections are of outsourcings in force. Neither step changes a printed sheet.
+    """
     for proposal in Proposal.objects.filter(status=Status.ACCEPTED).order_by("pk"):
         proposal.source_note += f"。{SAMPLE}：審議会への報告とその日付"
         proposal.save_as(SYSTEM, action=ACTION)
@@ -46,7 +49,7 @@ def settle_old_proposals(scenario: Scenario) -> None:
 
 
 def fill_in_first_activity(scenario: Scenario) -> None:
-    """Give real wording to the 業務 that a visitor finds at the top of 収納課's choice."""
+    """Give realistic text to the sample activity that is listed first for the collection section (収納課)."""
     item = scenario.data["first_activity"]
     scenario.activity(item["business"]).store_as(SYSTEM, action=ACTION, **item["values"])
 
@@ -56,13 +59,13 @@ def stories(scenario: Scenario) -> list[Story]:
 
 
 def scheduled_proposals(scenario: Scenario) -> list[Proposal]:
-    """Return those that are to go on the coming meeting's agenda."""
+    """Return the sample proposals that belong on the agenda of the upcoming council meeting."""
     titles = [f"{MARK}{item['title']}" for item in scenario.data["proposals"] if item["stage"] == "scheduled"]
     return list(Proposal.objects.filter(title__in=titles).order_by("pk"))
 
 
 def _file(scenario: Scenario, item: Mapping[str, Any]) -> Story:
-    """Take a proposal as far as its stage. The office acts a day after the department."""
+    """Create a sample proposal and advance it to the stage in `item`. The office acts a day after the department."""
     stage = item["stage"]
     day = scenario.ago(item["days"])
     department = scenario.activity(item["business"]).department
@@ -133,7 +136,7 @@ def _values_of_kind(scenario: Scenario, item: Mapping[str, Any]) -> dict[str, An
 
 
 def load_activity(scenario: Scenario) -> None:
-    """A 業務登録 that waits for the office."""
+    """Create a sample activity registration (業務登録) and submit it for the office's review."""
     item = scenario.data["activity"]
     department = scenario.departments[item["department"]]
     values: dict[str, Any] = {name: f"{MARK}{item[name]}" for name in ("name", "purpose", "subjects")}

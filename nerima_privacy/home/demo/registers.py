@@ -1,4 +1,4 @@
-"""Sample records and files in force, written in bulk as an import of a former register is."""
+"""Sample records and personal information files in force, written in bulk like an import of an earlier register."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, timedelta
@@ -36,20 +36,22 @@ from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, 
 
 PROTECTION = f"{MARK}受託情報の取扱いに関する特記事項による"
 GROUND_REASON = f"{MARK}事務の遂行に必要な項目に限られ、本人の権利利益を不当に侵害するおそれがないため"
-# No sample may be in force on March 31, 2022, whose figures are the ward's own.
+# No sample may be in force on March 31, 2022, because the figures for that day are the ward's real ones.
 FIRST_YEAR = 2022
 ACT_BEGINS = date(2023, 4, 1)
-ENDING = {17: 40, 9: 65, 26: 80}  # place in the register: days until the period ends
-LATE_INSPECTIONS = {7: 368}  # place in the register: days since the last inspection
+ENDING = {17: 40, 9: 65, 26: 80}  # position in the register -> days until the period ends
+LATE_INSPECTIONS = {7: 368}  # position in the register -> days since the last inspection
 FIRST_IMPORT_DAYS_AGO = 54
-IMPORTED_DAYS_AGO = 22  # the 電算結合: before anybody changed one, and within the 30 days of 通常と異なる操作
-YEARLY = 4  # so many contracts of 収納課 are about to run out
+# The bulk import of linkages (電算結合) precedes every change to them, and lies within the 30 days that the page of
+# unusual changes (通常と異なる操作) covers.
+IMPORTED_DAYS_AGO = 22
+YEARLY = 4  # number of contracts of the collection section (収納課) that are about to expire
 
 Values = dict[str, Any]
 
 
 def load_records(scenario: Scenario) -> None:
-    """As many 外部委託 as the ward's scale still lacks, and the 目的外利用 and 外部提供 of the fixture."""
+    """Create sample outsourcings up to the fixture's total, and the fixture's out-of-purpose uses and provisions."""
     partners, today = PartnerBook(), scenario.today
     _save(OUTSOURCING, _lacking(scenario, OUTSOURCING, _outsourcings(scenario)), partners, today)
     _save(OUT_OF_PURPOSE, [_use(scenario, item) for item in scenario.data["uses"]], partners, scenario.today)
@@ -57,7 +59,9 @@ def load_records(scenario: Scenario) -> None:
 
 
 def import_linkages(scenario: Scenario) -> Story:
-    """The office imports the two 電算結合 of the README's tour, and later as many as the ward's scale lacks."""
+    """Have the office import the two linkages (電算結合) of the README's tour, and later more up to the fixture's
+    total.
+    """
     rows = []
     for item in (scenario.data["audited_linkage"], scenario.data["printed_linkage"]):
         business = scenario.activity(item["business"])
@@ -88,7 +92,10 @@ def _save(
 
 
 def _mixed(scenario: Scenario, patterns: Sequence[Values]) -> Iterator[tuple[str, Values, ActivityVersion]]:
-    """Every theme with every pattern that it has an activity for; neighbours in a list differ in both."""
+    """Yield (theme, pattern, activity) for each combination that has a sample activity.
+
+    The order is staggered, so that adjacent rows in a list differ in both theme and pattern.
+    """
     themes = list(dict.fromkeys(theme for theme, _ in scenario.activities))
     for turn in range(len(patterns)):
         for place, theme in enumerate(themes):
@@ -112,7 +119,7 @@ def _outsourcings(scenario: Scenario) -> Iterator[Values]:
             "items": activity.items,
             "protection": PROTECTION,
             "last_inspected_on": inspected_on if inspected_on >= start else None,
-            **(categories(activity) if place % 10 else {}),  # some are left to confirm
+            **(categories(activity) if place % 10 else {}),  # every tenth is left unconfirmed
             **(next(contracts, {}) if is_yearly else {}),
         }
 
@@ -125,7 +132,10 @@ def categories(activity: ActivityVersion) -> Values:
 
 
 def _yearly_contracts(scenario: Scenario) -> Iterator[Values]:
-    """They end with the fiscal year where that is near, else with the next month."""
+    """Yield the contract fields of `YEARLY` sample contracts that expire soon.
+
+    They end with the fiscal year if that is near, and otherwise at the end of next month.
+    """
     after = fiscal_year.first_day(scenario.year + 1)
     if after > scenario.today + AHEAD:
         after = (scenario.today.replace(day=1) + timedelta(days=62)).replace(day=1)
@@ -149,7 +159,10 @@ def _linkages(scenario: Scenario) -> Iterator[Values]:
 
 
 def _start(scenario: Scenario, place: int) -> date:
-    """Most began in the first year, one in thirty in each of the last three."""
+    """Return the start date of the sample record at position `place`.
+
+    One in thirty starts in each of the last three fiscal years, and the rest in `FIRST_YEAR`.
+    """
     back = place % 30
     return fiscal_year.first_day(max(scenario.year - back, FIRST_YEAR) if back < 3 else FIRST_YEAR)
 
@@ -194,7 +207,7 @@ def _business(activity: ActivityVersion) -> ActivityReference:
 
 
 def load_files(scenario: Scenario) -> None:
-    """The files that residents look for most, published with every migrated file that still waited for it."""
+    """Create the sample files that residents look for most, and publish all migrated files that await publication."""
     migrate_files([_file(scenario, item) for item in scenario.data["files"]], actor=SYSTEM, reason=SAMPLE)
     _abolish_unused_files(scenario)
     _name_recipients(scenario)
@@ -203,7 +216,7 @@ def load_files(scenario: Scenario) -> None:
 
 
 def _abolish_unused_files(scenario: Scenario) -> None:
-    """A sample file ends on the day of its activity."""
+    """Abolish the files of each abolished sample activity, as of the day that the activity ended."""
     ended = ActivityVersion.objects.filter(name__startswith=MARK, abolished_on__lte=scenario.today)
     for activity_id, day, reason in ended.values_list("activity", "abolished_on", "abolition_reason"):
         for version in _files_of(activity_id, scenario.today):
@@ -211,7 +224,7 @@ def _abolish_unused_files(scenario: Scenario) -> None:
 
 
 def _name_recipients(scenario: Scenario) -> None:
-    """The files behind each sample 外部提供 name its recipient as 経常的提供先."""
+    """Enter each sample provision's recipient as the regular recipient (経常的提供先) in its activity's files."""
     for item in scenario.data["provisions"]:
         values = {"recipients": f"{MARK}{item['to']}"}
         for version in _files_of(scenario.activity(item["business"]).activity_id, scenario.today):
@@ -225,7 +238,10 @@ def _files_of(activity_id: int, day: date) -> list[PersonalFileVersion]:
 
 
 def settle_file_duties(scenario: Scenario) -> None:
-    """The samples with fixed dates leave a 公表 and a 消除 owed. Both were done in their time."""
+    """Publish one sample file entry and remove another (消除), backdating both to when they were due.
+
+    The samples with fixed dates would otherwise leave these two duties outstanding.
+    """
     versions = PersonalFileVersion.objects.as_of(scenario.today)
     large = versions.get(name=scenario.data["file_to_publish"]).file
     publish_file_entry(large, register=PublicRegister.ACT, on=ACT_BEGINS, actor=SYSTEM)

@@ -1,4 +1,4 @@
-"""Sample 運用状況: carried-over totals for the years that no sample fills, and last year's report, issued."""
+"""Sample annual reports (運用状況): carried-over totals for years without samples, and last year's issued report."""
 
 from datetime import date
 
@@ -27,7 +27,10 @@ NOTE = f"{MARK}実際の区の運用状況ではありません。"
 
 
 def carry_over_earlier_years(scenario: Scenario) -> None:
-    """So that last year has a year to be compared with, and the trends have no gap."""
+    """Record invented carried-over totals for the fiscal years before last year.
+
+    They give last year's report a year to compare with, and leave no gap in the trends.
+    """
     for year in range(FIRST_YEAR, scenario.last_year):
         step = year % 4
         values = {
@@ -44,7 +47,7 @@ def carry_over_earlier_years(scenario: Scenario) -> None:
 
 @transaction.atomic
 def issue_last_report(scenario: Scenario) -> None:
-    """With its table of incidents; what somebody has begun to edit is left to them."""
+    """Issue last year's table of incidents and annual report, skipping either if someone has begun to edit it."""
     year, day = scenario.last_year, scenario.into(scenario.year, ISSUED_AFTER)
     if not YearlyTable.objects.filter(fiscal_year=year).exists():
         edit_yearly_table(year, breaks="", note=NOTE, issued_on=day, reason="", lock=0, on=day, actor=SYSTEM)

@@ -1,4 +1,4 @@
-"""Sample 開示等請求: finished ones of last year and this, and an open one at each stage."""
+"""Sample disclosure requests (開示等請求): finished ones from last year and this one, and an open one at each stage."""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -44,7 +44,10 @@ SUBJECTS = ("健康診査の記録", "相談の記録", "保育所入所の審�
 
 
 def finish_old_requests(scenario: Scenario) -> None:
-    """The samples with fixed dates go on to their end: answered, decided, carried out and closed."""
+    """Complete and close the unfinished sample requests that have fixed dates.
+
+    Open corrections and referrals are answered. A decided request is then carried out, and any other is withdrawn.
+    """
     running = [RequestStatus.OPEN, RequestStatus.DECIDED]
     for case in DisclosureRequest.objects.filter(status__in=running, received_on__lte=scenario.today).order_by("pk"):
         day = min(working_day_on_or_after(case.received_on + timedelta(days=25)), scenario.today)
@@ -65,7 +68,7 @@ def finish_old_requests(scenario: Scenario) -> None:
 
 
 def load_finished_requests(scenario: Scenario) -> None:
-    """Spread over last year, and over this year up to the open ones."""
+    """Create finished sample requests, spread over last fiscal year and over this year until about 30 days ago."""
     outcomes = spread([(kind, count) for kind, count in scenario.data["requests_a_year"]])
     for year in (scenario.last_year, scenario.year):
         plan = []
@@ -92,7 +95,7 @@ def _texts(place: int) -> dict[str, str]:
 
 
 def load_open_requests(scenario: Scenario, timeline: Timeline) -> None:
-    """Received in the order of their days, each taken as far as its stage."""
+    """Create the open sample requests, oldest first, and advance each to its stage in the fixture."""
     for place, item in enumerate(sorted(scenario.data["open_requests"], key=lambda item: -item["days"])):
         day = scenario.ago(item["days"])
         texts = {"name": f"見本　{letter(place)}", "address": ADDRESS[True], "subject": f"{MARK}{item['subject']}"}
@@ -109,7 +112,10 @@ def load_open_requests(scenario: Scenario, timeline: Timeline) -> None:
 
 
 def _send_correction(case: DisclosureRequest, day: date) -> Story:
-    """The ward asks for no 決裁 yet, so the letter is a 要確認操作."""
+    """Have the office draft and issue the letter that asks the requester to correct the request (補正).
+
+    The ward does not require approval (決裁) yet, so the issue is listed as an unusual change (要確認操作).
+    """
     about = next(one.key for one in subjects_of(case) if one.kind == LetterKind.CORRECTION)
     officer = yield Turn(Role.OFFICE, day, hour=15)
     draft = drafts.draft_letter(case, about=about, paper_day=day, actor=officer)

@@ -1,4 +1,4 @@
-"""A year of safeguards under way, in which a few departments are behind."""
+"""A sample year of safeguards (安全管理措置) in progress, in which a few departments are behind."""
 
 from datetime import date, timedelta
 from itertools import count
@@ -18,7 +18,10 @@ from registry.activities.demo import MARK
 
 
 def load_safeguards(scenario: Scenario, timeline: Timeline) -> None:
-    """With the departments that the fixture names."""
+    """Create this year's sample safeguard plan, roster and training, and queue the self-checks and log reviews.
+
+    The fixture names the departments that are behind.
+    """
     begun = scenario.ago(100)
     days = {
         "handlers_due_on": scenario.ago(1),
@@ -26,7 +29,7 @@ def load_safeguards(scenario: Scenario, timeline: Timeline) -> None:
         "logs_from": begun.replace(day=1),
     }
     values = dict.fromkeys(Duty.values, True) | days
-    timeline.play(before=begun)  # the other stories of the safeguards need the plan before they can be added
+    timeline.play(before=begun)  # the safeguard stories below cannot be added until the plan exists
     with scenario.acting(Role.OFFICE, begun, hour=9) as officer:
         plan = SafeguardPlan(fiscal_year=scenario.year)
         plan = plans.plan_safeguards(plan, values=values, lock=0, actor=officer, on=begun)

@@ -1,4 +1,4 @@
-"""What the demo's users did to the sample 電算結合 in the last weeks, among it each kind of 要確認操作."""
+"""Recent actions of the demo's users on the sample linkages, including each kind of unusual change (要確認操作)."""
 
 from collections.abc import Mapping
 from datetime import timedelta
@@ -29,7 +29,7 @@ def past_stories(scenario: Scenario) -> list[Story]:
 
 
 def _record(scenario: Scenario, item: Mapping[str, Any]) -> LinkageVersion:
-    """Return the entry that the auditor is sent to, or one that no other case has touched."""
+    """Return the linkage that a story changes: the one shown to the auditor, or else an unmodified sample."""
     if item.get("is_audited"):
         partner = scenario.data["audited_linkage"]["values"]["partner_name"]
         return LinkageVersion.objects.as_of(scenario.today).get(partner_name=partner)
@@ -39,7 +39,11 @@ def _record(scenario: Scenario, item: Mapping[str, Any]) -> LinkageVersion:
 
 
 def _change(scenario: Scenario, item: Mapping[str, Any]) -> Story:
-    """By the clerk and the head, by the head alone, or by the only officer with a 決裁 on paper."""
+    """File a change to a sample linkage, and have the office accept it the next day.
+
+    `item["by"]` selects who files it: the clerk with the head's approval, the head alone, or the only officer with an
+    approval (決裁) on paper.
+    """
     day = scenario.before(item["days"])
     department = scenario.departments[item["department"]]
     role = Role(item["by"])
@@ -78,7 +82,7 @@ def _choose_one_officer(is_alone: bool) -> None:
 
 
 def _import(scenario: Scenario, item: Mapping[str, Any]) -> Story:
-    """Import a record's exported row again, with other values under some headings."""
+    """Export a sample linkage's row, change the columns that `item` names, and import the row again."""
     officer = yield Turn(Role.OFFICE, scenario.ago(item["days"]))
     record = _record(scenario, item)
     register = registers.get("linkages")

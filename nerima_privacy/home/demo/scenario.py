@@ -1,4 +1,4 @@
-"""What every part of the sample data needs: the day of loading, the fixture, and the rows that it names."""
+"""Shared context for loading the sample data: the day of loading, the fixture, and the rows that it names."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -25,17 +25,17 @@ _TOKENS = UUID("8a1f5c52-6b0e-4d0b-9c57-2e4f7d3a9b61")
 
 
 def token(*parts: object) -> UUID:
-    """The same token in every loading."""
+    """Return a UUID derived from `parts`, so that a sample row gets the same token in every load."""
     return uuid5(_TOKENS, "/".join(map(str, parts)))
 
 
 def letter(place: int) -> str:
-    """Ａ, Ｂ, …: what stands in the place of a name."""
+    """Return the full-width letter (Ａ, Ｂ, …) for index `place`, used as a placeholder name."""
     return chr(ord("Ａ") + place % 26)
 
 
 class Scenario:
-    """The fixture `data` of the demo ward `ward`, to be placed around `today`."""
+    """A demo ward's fixture of samples (`data`), with helpers for dates relative to `today` and for row lookups."""
 
     def __init__(self, ward: str, data: Mapping[str, Any], today: date) -> None:
         self.ward, self.data, self.today = ward, data, today
@@ -44,9 +44,10 @@ class Scenario:
 
     @contextmanager
     def acting(self, role: Role, day: date, department: Department | None = None, hour: int = 10) -> Iterator[Any]:
-        """The demo's user of that role, or the system where there is none, with the clock set back to `day`.
+        """Set the clock back to `day` and `hour`, and yield the demo user with `role`, or SYSTEM if there is none.
 
-        The clock is replaced for the whole process, which only loads the demo: the trail itself takes no date.
+        The clock is patched for the whole process, which does nothing but load the demo. The audit trail cannot be
+        given a date in any other way.
         """
         now, start = timezone.now, timezone.make_aware(datetime.combine(day, time(hour)))
         with patch.object(timezone, "now", lambda: min(start + (now() - self._begun), now())), request_id(uuid4().hex):
@@ -54,39 +55,42 @@ class Scenario:
         connection.finish()  # type: ignore[attr-defined]  # or the chain would hold the steps by table, not by time
 
     def before(self, days: int) -> date:
-        """Return the last working day at least so long ago."""
+        """Return the last working day that is at least `days` days before today."""
         day = self.today - timedelta(days=days)
         while is_closed(day):
             day -= timedelta(days=1)
         return day
 
     def ago(self, days: int) -> date:
-        """A working day about so long ago, but in this fiscal year: last year's report counts no open case."""
+        """Return the last working day at least `days` days ago, or the first day of this fiscal year if that is later.
+
+        The limit keeps open cases out of last year's report.
+        """
         return max(self.before(days), fiscal_year.first_day(self.year))
 
     def ahead(self, days: int) -> date:
-        """The first working day at least so far ahead."""
+        """Return the first working day that is at least `days` days after today."""
         return working_day_on_or_after(self.today + timedelta(days=days))
 
     def into(self, year: int, days: int) -> date:
-        """The first working day so far into a fiscal year; today where that has not come yet."""
+        """Return the first working day at least `days` days into fiscal `year`, or today if that day is still ahead."""
         return min(working_day_on_or_after(fiscal_year.first_day(year) + timedelta(days=days)), self.today)
 
     @cached_property
     def departments(self) -> dict[str, Department]:
-        """By the keys of the ward's fixture."""
+        """A dict from each department's key in the ward's fixture to its Department."""
         by_name = {row.name: row for row in Department.objects.select_related("parent__parent")}
         return {item["key"]: by_name[item["name"]] for item in read_ward(self.ward)["departments"]}
 
     @cached_property
     def activities(self) -> dict[tuple[str, str], ActivityVersion]:
-        """The sample activities in force since before April 2022, by theme and kind of work."""
+        """A dict from (theme, kind of work) to the sample activity, for those in force since before April 2022."""
         rows = ActivityVersion.objects.as_of(self.today).filter(valid_from__lt=fiscal_year.first_day(2022))
         by_name = {row.name: row for row in rows.select_related("activity", "department__parent__parent")}
         made = samples(read_samples(self.ward))
         return {(one.theme, one.work["word"]): by_name[one.name] for one in made if one.name in by_name}
 
     def activity(self, key: list[str]) -> ActivityVersion:
-        """The activity that the fixture names as [theme, kind of work]."""
+        """Return the sample activity that the fixture names as [theme, kind of work]."""
         theme, work = key
         return self.activities[theme, work]

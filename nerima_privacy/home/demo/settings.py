@@ -1,4 +1,4 @@
-"""The demo ward's settings, so that a visitor can issue any paper without opening 設定. No source gives them."""
+"""Invented settings for the demo ward, so that a visitor can issue any document without opening the settings."""
 
 from disclosures.models import ExecutionPolicy, FeeSchedule, TermPolicy
 from incidents.models import ResponsePolicy
@@ -20,9 +20,12 @@ _INVENTED = f"{MARK}区の実際の設定ではありません。"
 
 
 def load_settings(scenario: Scenario) -> None:
-    """All but the way of approval, which is chosen after the samples' own papers were issued."""
+    """Save the demo ward's sample settings, except the approval mode.
+
+    The approval mode is set later, after the sample documents have been issued.
+    """
     _name_sender(scenario)
-    # A sheet keeps the layout that it was registered under, so the numbers must be older than the samples.
+    # A sheet keeps the layout that it was registered under, so the form numbers must predate the samples.
     with scenario.acting(Role.OFFICE, scenario.before(FIRST_IMPORT_DAYS_AGO + 1)):
         _number_forms(scenario)
     adopt_all_layouts(actor=SYSTEM, on=scenario.today)
@@ -42,7 +45,10 @@ def load_settings(scenario: Scenario) -> None:
 
 
 def _name_sender(scenario: Scenario) -> None:
-    """The sample head takes office after the last of the real papers, so none of them bears the name."""
+    """Save the ward's sample address and telephone number, and a sample head of the organ as the sender of documents.
+
+    The head takes office after the date of the last real document, so none of those shows the invented name.
+    """
     values = scenario.data["ward"]
     ward = Ward.objects.get()
     ward.address = values["address"]
@@ -58,7 +64,7 @@ def _name_sender(scenario: Scenario) -> None:
 
 
 def _number_forms(scenario: Scenario) -> None:
-    """As the office would enter them: the defaults have no numbers since the Act."""
+    """Enter the fixture's form numbers in the current layouts. The default layouts under the Act have no numbers."""
     numbers = scenario.data["form_numbers"]
     today = scenario.today
     for layout in SheetLayout.objects.as_of(today).filter(code__in=numbers):

@@ -1,4 +1,7 @@
-"""Sample 状況調査: last year's, which gives the report its 延べ人数, and this year's, which is open."""
+"""Sample surveys of use and provision (状況調査): last year's closed one and this year's open one.
+
+Last year's gives the annual report its gross counts of persons (延べ人数).
+"""
 
 from datetime import date
 
@@ -9,11 +12,11 @@ from registry.activities.demo import MARK
 from registry.records.models import Survey, SurveySheet
 from registry.records.surveys.services import answering, surveying
 
-OF_THE_PAPERS = 200  # persons, for a use of the real papers that is still in force
+OF_THE_PAPERS = 200  # persons reported for a use from the real documents that is still in force
 
 
 def load_last_survey(scenario: Scenario) -> None:
-    """Answered by every department, and closed."""
+    """Create last year's sample survey, submit every department's answers, and close it."""
     opened_on, due_on = scenario.into(scenario.year, 3), scenario.into(scenario.year, 35)
     survey = _open(scenario.last_year, opened_on, due_on)
     for sheet in survey.sheets.all():
@@ -22,7 +25,7 @@ def load_last_survey(scenario: Scenario) -> None:
 
 
 def load_open_survey(scenario: Scenario) -> None:
-    """One department has submitted its sheet."""
+    """Open this year's sample survey, and submit one department's answers."""
     survey = _open(scenario.year, scenario.ago(7), scenario.ahead(21))
     _answer(scenario, survey.sheets.get(department=scenario.departments["tax"]), scenario.ago(1))
 

@@ -1,4 +1,4 @@
-"""Plays what the demo's users did in order of time. The audit trail lists its rows as they were written."""
+"""Runs the demo users' sample actions in chronological order, because the audit trail lists rows as written."""
 
 from collections.abc import Generator
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from nerima_privacy.home.demo.scenario import Scenario
 
 @dataclass(frozen=True)
 class Turn:
-    """Who acts next in a story, and when."""
+    """The role, department and time of the next action in a story (a generator of sample actions)."""
 
     role: Role
     day: date
@@ -21,7 +21,7 @@ class Turn:
     hour: int = 10
 
 
-# A story yields a turn, is sent that user, and runs under that clock until it yields the next.
+# A story yields a Turn and receives that turn's user. It then runs with the clock at that time until its next yield.
 Story = Generator[Turn, Any]
 
 
@@ -47,6 +47,6 @@ class Timeline:
                     continue
 
     def _queue(self, turn: Turn, story: Story) -> None:
-        # Holidays and April 1 put several of a story's days on one, where the clock must not run backwards.
+        # Holidays and April 1 can move several of a story's days onto one day. The clock must not run backwards then.
         moment = max((turn.day, turn.hour), self._reached)
         heappush(self._waiting, (moment, next(self._serials), turn, story))

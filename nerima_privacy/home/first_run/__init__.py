@@ -1,1 +1,1 @@
-"""初期設定: the eight questions that start a municipality, and the settings that they leave open. Start at `forms`."""
+"""The initial setup (初期設定): eight questions, and the settings that remain afterwards. Start at `forms`."""

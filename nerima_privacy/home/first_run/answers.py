@@ -1,4 +1,4 @@
-"""The answers to the eight questions, and what follows from them."""
+"""The answers to the eight initial setup questions, and the features, roles and menu derived from them."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -10,7 +10,7 @@ from nerima_core.organization.models import Role
 from nerima_core.web.role_menus import menu_of
 from registry.records.sheets.kinds import KINDS as RECORD_KINDS
 
-# By answer: its label, and the modules that it switches on.
+# Answer code -> (its label, the features that it switches on).
 DUTIES = {
     "files": ("個人情報ファイル簿", ["files"]),
     "requests": ("開示等請求", ["requests"]),
@@ -31,7 +31,7 @@ COUNCILS = {
 
 @dataclass(frozen=True)
 class Answers:
-    """By the fields of QuestionsForm; empty where there is none yet."""
+    """The answers to the initial setup questions, one per field of `QuestionsForm`. Unanswered ones are empty."""
 
     name: str = ""
     kind: str = ""
@@ -50,18 +50,24 @@ class Answers:
 
     @property
     def has_one_officer(self) -> bool:
-        """A head who approves in the application is a second person."""
+        """Whether the office has a single officer and records approvals that are given outside the application.
+
+        A head who approves in the application would be a second person.
+        """
         return self.officers == "one" and self.approval == Mode.RECORDED
 
     @property
     def roles(self) -> list[Role]:
-        """What the administrator becomes too. A large office keeps its cases from who administers the accounts."""
+        """The roles that the administrator gets in addition, given the answers.
+
+        A large office grants none, to keep its cases apart from whoever administers the accounts.
+        """
         if self.officers == "many":
             return []
         return [Role.OFFICE, Role.SECRETARIAT] if self.council == "meetings" else [Role.OFFICE]
 
     def menu(self) -> list[str]:
-        """The entries that the office will see."""
+        """Return the labels of the menu entries that the office will see with these answers."""
         off = frozenset(features.all_modules().keys() - self.modules_used)
         return [entry.label for entry in menu_of(frozenset([Role.ADMIN, Role.OFFICE]), off)]
 

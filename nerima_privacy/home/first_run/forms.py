@@ -1,4 +1,4 @@
-"""The eight questions."""
+"""The form with the eight initial setup questions."""
 
 from collections.abc import Mapping
 
@@ -47,7 +47,7 @@ class QuestionsForm(ProjectForm):
             self.add_error("days", f"条例の日数を、1～{STATUTORY_DAYS - 1}の数字で入力してください。")
 
     def answers(self) -> Answers:
-        """Those that are valid so far."""
+        """Return the answers that are valid so far, or the initial name and default duties if the form is unbound."""
         if not self.is_bound:
             return Answers(name=self.initial.get("name", ""), duties=_USUAL)
         self.is_valid()

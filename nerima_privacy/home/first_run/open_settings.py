@@ -1,4 +1,7 @@
-"""What the eight questions leave open. Nothing waits for it: the national rule holds, and the home says so."""
+"""Lists the settings that are still unconfirmed after the initial setup.
+
+Work can begin without them: the national rule applies meanwhile, and the home page says so.
+"""
 
 from collections.abc import Callable
 from typing import NamedTuple
@@ -19,7 +22,11 @@ from registry.file_register.models import FilePolicy
 
 
 class Setting(NamedTuple):
-    """Open while `lacks` has a row. `code`: its master, or else a route. `meanwhile`: what holds until then."""
+    """A setting to be made after the initial setup. It is outstanding while `lacks()` returns a row.
+
+    `page` is the route that edits it, and `code` that route's argument, a master's code. `meanwhile` tells the user
+    what applies until it is made.
+    """
 
     title: str
     meanwhile: str
@@ -28,12 +35,12 @@ class Setting(NamedTuple):
     code: str
     page: str = "create_master"
     action: str = "edit_reference"
-    role: str = ""  # of the person who is to be registered
+    role: str = ""  # the role of the user who is to be registered
     office_id: int | None = None
 
     @property
     def url(self) -> str:
-        """A master's form leads back to the list of these."""
+        """The URL of the page that edits this setting. A master's form then returns to the list of open settings."""
         url = reverse(self.page, args=[self.code] if self.code else [])
         if self.page in ("create_master", "change_master"):
             url += f"?next={reverse('first_steps')}"
@@ -49,7 +56,7 @@ def _without(model: type[Model], **conditions: object) -> Callable[[], QuerySet]
 
 
 def _unconfirmed_terms() -> QuerySet:
-    """Leave out a period that a change has ended."""
+    """Return the unconfirmed term policies under the Act, excluding those whose validity has ended."""
     return TermPolicy.objects.filter(regime=Regime.ACT, is_confirmed=False).exclude(valid_to__lte=timezone.localdate())
 
 
@@ -83,7 +90,7 @@ SETTINGS = (
 
 
 def open_settings(user: User) -> list[Setting]:
-    """Those of the modules in use that `user` may settle; one query."""
+    """Return the outstanding settings that `user` may edit, among the features in use. Takes one query."""
     own = [one for one in SETTINGS if one.module not in features.codes_off() and rules.may(user, one.action)]
     asked = {f"lacks_{place}": Exists(one.lacks()) for place, one in enumerate(own)}
     offices = Department.objects.as_of(timezone.localdate()).filter(name__in=Ward.objects.values("office"))

@@ -1,4 +1,4 @@
-"""The one write of the eight questions."""
+"""Saves the answers to the initial setup questions, and reports whether the setup is done."""
 
 from django.db import transaction
 from django.db.models import Exists, Q
@@ -33,7 +33,10 @@ _IMPORTS = ("import_register", "migrate_record")
 
 
 def is_started() -> bool:
-    """Whether the questions were answered, or an officer works without them. Imports may come before them."""
+    """Return whether the initial setup was completed, or the office has begun to work without it.
+
+    Imported rows do not count as work, because imports may come before the setup.
+    """
     in_use = Q(Exists(TermPolicy.objects.all()))
     for model in _WORK:
         created = model.history.filter(history_type="+")  # type: ignore[attr-defined]
@@ -44,12 +47,15 @@ def is_started() -> bool:
 
 @transaction.atomic
 def start_municipality(answers: Answers, *, actor: User) -> Ward:
-    """All that the answers set, or nothing. Raises NotPermitted, DomainError, ValidationError."""
+    """Apply the initial setup answers in one transaction, and return the Ward.
+
+    Raises NotPermitted, ValidationError, or DomainError if the setup is already done.
+    """
     rules.require_action(actor, ACTION)
-    User.objects.select_for_update().earliest("pk")  # there may be no municipality to wait on for a second click
+    User.objects.select_for_update().earliest("pk")  # serializes double clicks; there may be no Ward row to lock
     if is_started():
         raise DomainError("初期設定は完了しています。変更は、「設定」の各画面で行ってください。")
-    # First, or saving the municipality would give this name to a 課 of the chart that bears the default one.
+    # Do this first. Otherwise saving the ward would rename an existing section (課) that has the office's default name.
     office = services.section_named(answers.office, actor=actor)
     if not office.head_title:
         office.store_as(actor, action="edit_organization", reason=_REASON, head_title=f"{office.name}長")
@@ -63,7 +69,7 @@ def start_municipality(answers: Answers, *, actor: User) -> Ward:
     if not SheetLayout.objects.exists():  # `migrate` alone leaves a new database empty
         seed_layouts(SYSTEM, ward.facts)
     services.choose_modules(used=answers.modules_used, actor=actor)
-    if answers.roles:  # `create_admin` knew no 課, and has put the administrator beside the head
+    if answers.roles:  # `create_admin` had no section (課) to use, and assigned the administrator to the organ
         for charge in actor.assignments.filter(role=Role.ADMIN, department__kind=DepartmentKind.ORGAN):
             charge.department = office
             charge.save_as(actor, action="edit_organization", reason=_REASON)

@@ -1,4 +1,4 @@
-"""利用開始の準備: the steps on the home of a new ward. Each state is computed, and nothing is ticked by hand."""
+"""The setup checklist (利用開始の準備) on a new ward's home page. Each step's state is computed, not ticked by hand."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -24,7 +24,7 @@ from registry.file_register.models import PersonalFileVersion
 from registry.records.sheets.kinds import KINDS
 
 _NAMED_SETTINGS = 3
-# By the route of their list, in the order in which they are imported.
+# List route -> register name, in the order of import.
 _REGISTERS = {
     "activity_list": "業務登録",
     "personal_file_list": "個人情報ファイル",
@@ -35,7 +35,10 @@ _MEANWHILE = {"receive_request": "請求の受付", "report_incident": "事故�
 
 @dataclass(frozen=True)
 class OutsetStep:
-    """`state` is the word for it while it is open. `other_way` is a link in its note."""
+    """One step of the setup checklist.
+
+    `state` is its status label until it is done; `other_way` is a link in its note.
+    """
 
     title: str
     note: str
@@ -47,7 +50,7 @@ class OutsetStep:
 
 @dataclass(frozen=True)
 class Outset:
-    """`meanwhile` names the work that need not wait for the steps."""
+    """The setup checklist of a new ward. `meanwhile` names the work that can be done before the steps are finished."""
 
     steps: list[OutsetStep]
     meanwhile: str
@@ -73,7 +76,10 @@ _FACTS: ResultCache[_Facts] = ResultCache(room=USERS_A_DAY)
 
 
 def outset_of(user: User, today: date, trail: dict[int, object]) -> Outset | None:
-    """Return None unless a step is open for this user. A ward that was set up without the questions has none."""
+    """Return the setup checklist for the user's home page, or None if no step is open for this user.
+
+    Also return None if the ward has not answered the initial setup questions.
+    """
     ward = municipality.last_read()
     if ward.started_on is None:
         return None
@@ -107,7 +113,7 @@ def _people(user: User, facts: _Facts) -> OutsetStep | None:
     if not rules.may(user, "edit_organization"):
         return None
     title = "組織と利用者を取り込む"
-    if facts.sections > 1 or facts.has_staff:  # the questions leave one 課 and its administrator
+    if facts.sections > 1 or facts.has_staff:  # the initial setup creates only one section (課) and no staff
         button = StepLink("初期パスワードを発行", reverse("issue_first_passwords"))
         if not facts.has_staff:
             button = StepLink("利用者を取り込む", reverse("import_register", args=["users"]))
@@ -149,7 +155,7 @@ def _settings(user: User, unconfirmed: list[Setting]) -> OutsetStep:
     names = "、".join(setting.title for setting in unconfirmed[:_NAMED_SETTINGS])
     if len(unconfirmed) > _NAMED_SETTINGS:
         names += "など"
-    # The secretariat has one setting, and not the list.
+    # The secretariat may make only one setting, and may not open the list of settings.
     url = reverse("first_steps") if rules.may(user, "first_steps") else unconfirmed[0].url
     title = f"設定を確認する（{len(unconfirmed)}件）"
     return OutsetStep(title, f"{names}が未確認です。", False, "未確認", StepLink("設定を確認", url))

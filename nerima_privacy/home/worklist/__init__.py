@@ -1,1 +1,1 @@
-"""Arranges tasks into the rows of the home. Start at `grouping.py`; `home.inbox` reads the tasks."""
+"""Arranges tasks into the rows of the home page. Start at `grouping.py`; `home.inbox` reads the tasks."""

@@ -1,4 +1,4 @@
-"""Makes one row of the tasks of one case, and one of many tasks of one kind."""
+"""Merges tasks into home page rows: one row per case, and one summary row for many tasks of one kind."""
 
 from collections import Counter, defaultdict
 from collections.abc import Sequence
@@ -15,21 +15,21 @@ from nerima_privacy.home.worklist.manager_tasks import with_approvals_for_duties
 from nerima_privacy.home.worklist.rows import Tier, WorklistRow, urgency
 
 ROWS = 50
-LEAST_SHOWN = 2  # of one source, so that a long one hides no other
+LEAST_SHOWN = 2  # rows per source, so that a long source hides no other
 
 
 class Batch(NamedTuple):
-    """What one source gives to one pile."""
+    """The rows that one task source contributes to a `RowGroup`."""
 
     source: TaskSource
     rows: list[WorklistRow]  # the most urgent first
-    unread: Sequence[int] = ()  # the ranks of the tasks that were only counted
-    departments: Sequence[str] = ()  # by rank, where known
+    unread: Sequence[int] = ()  # the ranks of the tasks that were counted but not loaded
+    departments: Sequence[str] = ()  # department names indexed by rank, if known
 
 
 @dataclass(frozen=True)
 class RowGroup:
-    """The rows that are shown, and by source how many more tasks there are."""
+    """The task rows shown on the home page, and in `rest` the number of further tasks per source."""
 
     rows: list[WorklistRow]
     rest: Counter[TaskSource]
@@ -44,25 +44,28 @@ class RowGroup:
 
     @cached_property
     def current(self) -> RowGroup:
-        """Return the part that is not folded. Only that part is ever cut short."""
+        """The group of rows shown outside the collapsed sections.
+
+        It gets all of `rest`, as only these rows are ever cut.
+        """
         return RowGroup([row for row in self.rows if row.is_current], self.rest)
 
     @property
     def urls(self) -> list[tuple[str, str]]:
-        """Return the page and the form of each row that a single step settles."""
+        """The (page URL, form URL) pair of each row that a single step completes."""
         rows = [row for row in self.rows if not (row.folded or row.following or row.source.has_further_steps)]
         return [(row.task.url, row.task.step_url) for row in rows]
 
     @property
     def lists(self) -> dict[str, str]:
-        """Return the titles of the lists that have the rest, by their URLs."""
+        """A dict from URL to title of the list pages that have the tasks not shown."""
         return {str(source.list_url): source.title for source in self.rest if source.list_url}
 
 
 def by_week(batch: Batch) -> list[Batch]:
-    """Split a batch, so that a shared row has only this week's tasks, only later ones or only housekeeping.
+    """Split a batch into this week's tasks, later tasks and housekeeping, so that no summary row mixes them.
 
-    A source reads the most urgent first, so the unread tasks go with the last one that was read.
+    A source returns its most urgent tasks first, so the unread tasks join the part with the last task read.
     """
     parts: dict[tuple[bool, bool], list[WorklistRow]] = defaultdict(list)
     for row in batch.rows:
@@ -74,12 +77,18 @@ def by_week(batch: Batch) -> list[Batch]:
 
 
 def _last_rank(rows: list[WorklistRow]) -> int:
-    """A hand-over is a row whatever its day, so it says nothing of the tasks behind it."""
+    """Return the highest rank among `rows`, ignoring handed-over tasks, or -1 if there are no others.
+
+    A handed-over task is shown whatever its day, so it says nothing about the tasks ranked after it.
+    """
     return max((row.rank for row in rows if not row.task.is_handed_over), default=-1)
 
 
 def pile_of(batches: Sequence[Batch], room: int) -> RowGroup:
-    """Return the rows, the most urgent first."""
+    """Merge the batches into home page rows, most urgent first, and limit the ordinary rows to `room`.
+
+    The tasks of one case share a row, and many tasks of one source become a summary row.
+    """
     by_case: dict[str, list[WorklistRow]] = defaultdict(list)
     rest: Counter[TaskSource] = Counter()
     long_batches = []
@@ -110,7 +119,10 @@ def pile_of(batches: Sequence[Batch], room: int) -> RowGroup:
 
 
 def _cut_short(rows: list[WorklistRow], rest: Counter[TaskSource], room: int) -> RowGroup:
-    """Keep `room` rows, besides the legal ones and the user's own later tasks, which are folded anyway."""
+    """Return a RowGroup with at most `room` ordinary rows, and count the tasks of the dropped rows in `rest`.
+
+    The user's own prompt rows (such as legal duties), returned rows and later, collapsed rows are always kept.
+    """
     kept: list[WorklistRow] = []
     others: list[WorklistRow] = []
     for row in rows:
@@ -123,9 +135,9 @@ def _cut_short(rows: list[WorklistRow], rest: Counter[TaskSource], room: int) ->
 
 
 def _case_rows(rows: list[WorklistRow]) -> list[WorklistRow]:
-    """Return the row of the most urgent deed, which the others follow, and one for each other pressing duty.
+    """Merge one case's rows into the row of its most urgent task, plus a row for each other pressing legal duty.
 
-    A deed that two sources name appears once, with the deadline of either. It is a row if either is.
+    A task that two sources list appears once, with the deadline of either. It counts as this week's if either does.
     """
     deeds: list[WorklistRow] = []
     for row in sorted(rows, key=lambda row: (row.task.countdown is None, not row.source.is_legal, row.source.order)):
@@ -148,14 +160,21 @@ def _is_same_deed(row: WorklistRow, other: WorklistRow) -> bool:
 
 
 def _keeps_its_row(row: WorklistRow, batch: Batch) -> bool:
-    """An import can raise one legal duty for hundreds of files. More than the home reads share a row."""
+    """Return whether a row stays separate when its batch is summarized.
+
+    Near legal deadlines and returned tasks always do. So do the user's prompt tasks, unless a prompt source has more
+    than the home page reads: an import can create the same legal duty for hundreds of files.
+    """
     if row.tier is Tier.LEGAL or row.is_returned:
         return True
     return row.is_prompt and not row.task.is_awaited and not (batch.unread and row.source.priority is Priority.PROMPT)
 
 
 def _foldable(batch: Batch) -> list[WorklistRow]:
-    """Return the rows to fold. Two are enough where their 課 have no account."""
+    """Return the batch's rows to merge into a summary row, or [] if it has too few tasks.
+
+    Two are enough if their departments have no user account.
+    """
     rows = [row for row in batch.rows if not _keeps_its_row(row, batch)]
     most = 1 if _is_unattended(batch) else MANY
     if len(rows) <= most and not batch.unread:
@@ -168,7 +187,9 @@ def _is_unattended(batch: Batch) -> bool:
 
 
 def _folded(batch: Batch, room: int) -> WorklistRow:
-    """Return one row in the place of the most urgent, whose link lists just these tasks."""
+    """Return one summary row for the batch, ranked as its most urgent task and linking to a list of just
+    these tasks.
+    """
     first = batch.rows[0]
     ranks = [*(row.rank for row in batch.rows), *batch.unread]
     if len(ranks) == 1:

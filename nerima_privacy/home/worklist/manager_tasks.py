@@ -1,4 +1,4 @@
-"""Which tasks a head leaves to the staff of the 課, who have them too, and which the office's head watches."""
+"""Adapts tasks for heads: those that a department head leaves to staff, and those that the office's head monitors."""
 
 from copy import copy
 from dataclasses import replace
@@ -18,7 +18,10 @@ _STAFF: ResultCache[set[tuple[int, str]]] = ResultCache()
 
 
 def is_left_to_staff(source: TaskSource) -> bool:
-    """Return whether the user has this source only as a head, and each of their 課 has staff who have it too."""
+    """Return whether the user gets this source's tasks only as a department head, and has staff who get them too.
+
+    Every department that the user heads must have such staff.
+    """
     if Role.HEAD not in source.user.roles_today:
         return False
     roles = _staff_roles(source)
@@ -49,7 +52,10 @@ def _staff(day: date) -> set[tuple[int, str]]:
 
 
 def as_seen_by_head(row: WorklistRow) -> WorklistRow:
-    """The head waits for the staff's task until it is late, or a legal deadline is near."""
+    """Return the row marked as awaited from the staff, for a department head's home page.
+
+    The row is unchanged if the task is late, concerns the head directly, or has a legal deadline that is near.
+    """
     if row.task.is_awaited or row.task.concerns_head or row.days < 0 or row.tier is Tier.LEGAL:
         return row
     detail = f"課の担当者が対応します。　{row.task.detail}"
@@ -57,12 +63,15 @@ def as_seen_by_head(row: WorklistRow) -> WorklistRow:
 
 
 def watched_by_office_head(source: TaskSource) -> TaskSource | None:
-    """Return a copy that reads the office's legal duties for its head, who may see the cases but takes no step."""
+    """Return a copy of the source that lets the office's head monitor its legal duties, without acting on them.
+
+    Return None if the user is not the office's head, or the source has no `head_action`.
+    """
     if not source.head_action or Post.OFFICE_HEAD not in source.user.roles_today:
         return None
     watched = copy(source)
     watched.actions = (source.head_action,)
-    watched.is_last_step = True  # the head's own 決裁 leads the row of its case
+    watched.is_last_step = True  # so that the head's own approval (決裁) comes first in the case's row
     return watched
 
 
@@ -78,7 +87,10 @@ def as_seen_by_office_head(row: WorklistRow) -> WorklistRow:
 
 
 def with_approvals_for_duties(rows: list[WorklistRow]) -> list[WorklistRow]:
-    """A watched duty whose paper waits for the head is the head's own task: the approval takes its place and day."""
+    """Replace each monitored legal duty whose document awaits the head's approval with that approval's row.
+
+    The approval takes over the duty's name, and its deadline unless that is later than the approval's own.
+    """
     own_keys = {row.task.key for row in rows if not is_watched(row.source)}
     duties = {key: row for row in rows if is_watched(row.source) for key in row.task.approvals if key in own_keys}
     others = [row for row in rows if not (is_watched(row.source) and duties.keys() & row.task.approvals)]

@@ -1,4 +1,4 @@
-"""One row of the home: its day, and its place among the others."""
+"""One row of the home page's task list: its due date and its sort order."""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -23,7 +23,11 @@ class Tier(IntEnum):
 
 
 class WorklistRow(NamedTuple):
-    """A task, `days` before its deadline or else its `target` day (目安). `rank` is its place in its source."""
+    """A task as a row of the home page's task list.
+
+    `days` is the number of days until its deadline, or else until its `target` day (目安). `rank` is its position in
+    its source.
+    """
 
     source: TaskSource
     task: Task
@@ -31,8 +35,8 @@ class WorklistRow(NamedTuple):
     days: int
     target: date | None
     following: Sequence[WorklistRow] = ()  # the other tasks of its case
-    folded: Sequence[int] = ()  # the ranks of the tasks of its source for which it stands
-    departments: Sequence[tuple[str, int, str]] = ()  # of those, where known: name, number and URL
+    folded: Sequence[int] = ()  # for a summary row: the ranks of the tasks that it covers
+    departments: Sequence[tuple[str, int, str]] = ()  # (name, count, URL) per department of those tasks
 
     @property
     def size(self) -> int:
@@ -40,7 +44,9 @@ class WorklistRow(NamedTuple):
 
     @property
     def is_legal(self) -> bool:
-        """Return whether the law's clock runs, or may run although its last day is not known yet."""
+        """Whether the task has a statutory deadline running, or is a legal duty due now whose last day is not known
+        yet.
+        """
         return self.source.is_legal and (self.task.countdown is not None or self.days <= 0)
 
     @property
@@ -55,7 +61,7 @@ class WorklistRow(NamedTuple):
 
     @property
     def day(self) -> date | None:
-        """Return the last day on which it can be done in time."""
+        """The task's deadline, or else its target day, or None if it has neither."""
         if self.task.countdown:
             return self.source.day + timedelta(days=self.days)
         return self.target
@@ -76,7 +82,11 @@ class WorklistRow(NamedTuple):
 
     @property
     def is_due_soon(self) -> bool:
-        """A task without a day is, if its source allows no time."""
+        """Whether the task is due, or its work begins, by about the end of this week.
+
+        A prompt task is due soon in the last seven days before its deadline. A task without a day is due soon only if
+        its source allows no time for it.
+        """
         if self.is_prompt and self.task.countdown:
             return True
         today = self.source.day
@@ -86,7 +96,7 @@ class WorklistRow(NamedTuple):
 
     @property
     def is_current(self) -> bool:
-        """Return whether it is a row of the home, and not inside a folded line."""
+        """Whether the task is shown directly on the home page, rather than in a collapsed section."""
         if self.task.is_awaited or self.priority is Priority.HOUSEKEEPING:
             return False
         if self.task.is_handed_over:
@@ -95,7 +105,7 @@ class WorklistRow(NamedTuple):
 
     @property
     def is_pressing_duty(self) -> bool:
-        """Return whether it is a legal duty that is late, due within a week, or owed without a day."""
+        """Whether the task is a legal duty that is late, due within a week, or outstanding without a date."""
         return bool(self.task.duty) and self.is_current
 
     @property
@@ -110,7 +120,10 @@ class WorklistRow(NamedTuple):
 
 
 def row_for(source: TaskSource, task: Task, rank: int) -> WorklistRow:
-    """A task of unknown age has no day, and stands where a new one would."""
+    """Return the home page row for a task, with the days left until its deadline or target day.
+
+    A task of unknown age gets no day, and sorts as a new task would.
+    """
     if (task.priority or source.priority) is Priority.HOUSEKEEPING:
         return WorklistRow(source, task, rank, source.assumed_days, None)
     if task.countdown:
@@ -135,7 +148,11 @@ def _target(source: TaskSource, task: Task) -> date | None:
 
 
 def urgency(row: WorklistRow) -> tuple[int, int, bool, int, int]:
-    """Among passed targets, what allowed the least time comes first: a possible leak, before a year-old draft."""
+    """Return the sort key that puts the most urgent rows first.
+
+    Among rows past their target day, those that allowed the least time come first: a possible leak precedes a year-old
+    draft.
+    """
     tier = row.tier
     if tier is Tier.PAST_TARGET:
         return tier, row.source.assumed_days, True, row.days, row.source.order
@@ -150,7 +167,7 @@ def next_friday(today: date) -> date:
 
 @lru_cache(maxsize=4)
 def days_in_view(today: date) -> int:
-    """Return the days until Friday, or until the third working day from now if that is later."""
+    """Return the number of days until Friday, or until the third working day from today if that is later."""
     last = today
     for _ in range(_WORKING_DAYS_AHEAD):
         last = working_day_on_or_after(last + timedelta(days=1))

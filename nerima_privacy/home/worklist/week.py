@@ -1,4 +1,4 @@
-"""Puts this week's rows under their headings, and folds the other tasks by kind."""
+"""Groups this week's task rows under headings, and the other tasks into collapsible sections by category."""
 
 from collections import Counter, defaultdict
 from collections.abc import Sequence
@@ -21,7 +21,7 @@ _FEW = 5
 
 HOUSEKEEPING = "データの整備"
 _OTHERS = "その他"
-# By the app of a task's source, in the order of the lines.
+# App label of a task's source -> category, in the order in which the sections are shown.
 _KINDS = {
     **dict.fromkeys(["disclosures", "incidents", "complaints"], "請求・事故・苦情"),
     **dict.fromkeys(["registry", "file_register", "records", "disposal"], "台帳・手続"),
@@ -31,7 +31,10 @@ _KINDS = {
 
 
 def sections(rows: Sequence[WorklistRow], today: date) -> list[tuple[str, list[WorklistRow]]]:
-    """Return the headings that have rows. `rows` come in the order of their urgency."""
+    """Group this week's task rows into (heading, rows) pairs, omitting empty headings.
+
+    Pass `rows` most urgent first.
+    """
     headings = (_LATE, _SOON, _RETURNED, _PROMPT, _HANDED_OVER, _REVIEW)
     groups: dict[str, list[WorklistRow]] = {heading: [] for heading in headings}
     for row in rows:
@@ -54,7 +57,11 @@ def _heading(row: WorklistRow) -> str:
 
 
 def _week_heading(rows: Sequence[WorklistRow], today: date) -> str:
-    """Late in the week, and for a legal deadline, the rows reach into the next one."""
+    """Return the heading for the tasks that are due soon, with the last day that it covers.
+
+    It says "this week" (今週) only if the rows end by Friday. Late in the week, or with a legal deadline, they can
+    reach into next week.
+    """
     friday = next_friday(today)
     last = max([friday, *(row.day for row in rows if row.day)])
     words = "今週" if last == friday and today.weekday() != _SATURDAY else _SOON
@@ -63,7 +70,7 @@ def _week_heading(rows: Sequence[WorklistRow], today: date) -> str:
 
 @dataclass(frozen=True)
 class Fold:
-    """One folded line."""
+    """A collapsible section of the home page, with the later or housekeeping tasks of one category."""
 
     kind: str
     rows: list[WorklistRow]
@@ -79,7 +86,7 @@ class Fold:
 
     @property
     def counts(self) -> list[tuple[str, int]]:
-        """Return the number of its tasks by their source's title, the nearest first."""
+        """The (source title, number of tasks) pairs of this section, most urgent first."""
         counts: Counter[str] = Counter()
         for row in self.rows:
             counts[row.source.title] += row.size
@@ -87,7 +94,11 @@ class Fold:
 
 
 def folds(own: RowGroup) -> list[Fold]:
-    """A few later tasks are shown open where nothing else is: closed lines would save no room."""
+    """Group the user's later and housekeeping tasks into collapsible sections by category.
+
+    A section of later tasks starts open if it has a draft. All of them do if there are few and nothing else is shown,
+    since collapsing would save no space.
+    """
     groups: dict[str, list[WorklistRow]] = defaultdict(list)
     for row in own.rows:
         if not row.is_current:
@@ -103,7 +114,11 @@ def folds(own: RowGroup) -> list[Fold]:
 
 
 def _has_draft(rows: Sequence[WorklistRow]) -> bool:
-    """保存して中断 says that the draft is resumed from the home, so it must be in view there."""
+    """Return whether any of the rows is a saved draft.
+
+    The "save and pause" button (保存して中断) says that a draft is resumed from the home page, so it must be visible
+    there.
+    """
     return any(isinstance(row.source, Drafts) for row in rows)
 
 

@@ -1,7 +1,7 @@
-"""PostgreSQL's client programs, by their major version.
+"""Finds the PostgreSQL client programs that match the server's major version.
 
-A newer pg_dump succeeds, but the server's own pg_restore cannot read its file, and the newer one sends commands that
-the server does not know.
+The version matters. A newer pg_dump succeeds, but the server's own pg_restore cannot read its file, and a newer
+pg_restore sends commands that the server does not know.
 """
 
 import re
@@ -13,16 +13,19 @@ from django.db import connection
 
 from nerima_privacy.operations.backups.errors import OtherClient
 
-VERSIONS = Path("/usr/lib/postgresql")  # Debian's folder, with one for each major version
+VERSIONS = Path("/usr/lib/postgresql")  # on Debian, has a subfolder for each major version
 
 
 def server_version() -> int:
-    """The major version of the database in use."""
+    """Return the major version of the PostgreSQL server in use."""
     return int(connection.pg_version) // 10_000  # type: ignore[attr-defined]
 
 
 def installed(name: str) -> dict[int, str]:
-    """The path of that program for each version. Debian's own come before the wrapper on PATH, which chooses anew."""
+    """Return a dict from major version to the path of the installed PostgreSQL program `name`.
+
+    Debian's versioned programs take precedence over the wrapper on PATH, which picks a version on each call.
+    """
     found: dict[int, str] = {}
     for path in filter(None, [*map(str, VERSIONS.glob(f"*/bin/{name}")), shutil.which(name)]):
         said = subprocess.run([path, "--version"], capture_output=True, text=True, check=False).stdout  # noqa: S603
@@ -32,7 +35,10 @@ def installed(name: str) -> dict[int, str]:
 
 
 def of_server(name: str) -> str:
-    """The path of that program in the server's version. Raises OtherClient."""
+    """Return the path of the PostgreSQL program `name` that matches the server's major version.
+
+    Raises OtherClient if that version is not installed.
+    """
     found, version = installed(name), server_version()
     if version not in found:
         raise OtherClient(name, version, sorted(found))
@@ -40,12 +46,14 @@ def of_server(name: str) -> str:
 
 
 def for_restore(dump: Path) -> str:
-    """The server's own pg_restore, or else the oldest that reads `dump`: earlier releases dumped with any version.
+    """Return the path of a pg_restore that can read `dump`, preferring the server's version, then the nearest newer
+    one.
 
-    Raises OtherClient where there is none at all.
+    Earlier releases dumped with any version. If none can read the file, return the server's version, or raise
+    OtherClient if that is not installed.
     """
     found, own = installed("pg_restore"), server_version()
     for version in sorted(found, key=lambda version: (version < own, abs(version - own))):
         if not subprocess.run([found[version], "--list", dump], capture_output=True, check=False).returncode:  # noqa: S603
             return found[version]
-    return of_server("pg_restore")  # which says what is wrong with the file
+    return of_server("pg_restore")  # running it will report what is wrong with the file

@@ -1,4 +1,4 @@
-"""What a server needs around the program: its units, its proxy's configuration and its variables.
+"""The files that a server needs besides the program: systemd units, proxy configuration and environment variables.
 
-Nothing here reads Django's settings, because it is used before there are any.
+Nothing here reads Django's settings, because it is used before they exist.
 """

@@ -1,4 +1,7 @@
-"""The commands that messages advise. On a server, only those work that bring the service's user and variables."""
+"""Builds the shell commands that messages suggest to the operator.
+
+On a server, a command works only if it runs as the service's user and with the service's environment.
+"""
 
 import os
 from pathlib import Path
@@ -9,7 +12,7 @@ BACKUPS = Path("/var/backups")
 
 
 def manage(var_dir: Path, prefix: str) -> str:
-    """Return what stands before the name of a management command."""
+    """Return the shell command that the operator types before a management command's name on this installation."""
     ward = _served_ward(var_dir)
     if ward is None:
         return f"{prefix}manage"
@@ -19,7 +22,7 @@ def manage(var_dir: Path, prefix: str) -> str:
 
 
 def backup(var_dir: Path, prefix: str, public_key: str) -> str:
-    """Return the whole command that makes a backup now."""
+    """Return the full shell command that makes a backup of this installation right away."""
     ward = _served_ward(var_dir)
     if ward:
         return f"systemctl start nerima-privacy-backup@{ward}.service"
@@ -32,7 +35,10 @@ def backup(var_dir: Path, prefix: str, public_key: str) -> str:
 
 
 def _served_ward(var_dir: Path) -> str | None:
-    """Return the ward's name, "" for a server's only ward, or None where the guide's units do not serve this data."""
+    """Return the name of the ward whose systemd service uses `var_dir`, or "" if it is the server's only ward.
+
+    Return None if no service that was set up as in the guide uses this folder.
+    """
     ward = var_dir.name.removeprefix(variables.USER).removeprefix("-")
     is_service_folder = var_dir == Path("/var/lib") / variables.service_user(ward)
     if is_service_folder and os.access(variables.path_of(ward), os.F_OK):

@@ -1,4 +1,4 @@
-"""The file of a server's environment variables: a new one with new keys, and the reading of one."""
+"""Generates a server's environment file with new keys, and reads an existing one."""
 
 import secrets
 import shlex
@@ -17,17 +17,23 @@ DATABASES = {
 
 
 def service_user(ward: str = "") -> str:
-    """Who runs the only ward of a machine, or one of several; the folders have the same name."""
+    """Return the name of the system user that runs `ward`, or the machine's only ward.
+
+    Its folders have the same name.
+    """
     return f"{USER}-{ward}" if ward else USER
 
 
 def path_of(ward: str = "") -> Path:
-    """Where the units read the variables."""
+    """Return the path of the environment file that the ward's systemd units read."""
     return Path(f"/etc/{USER}/{ward}.env" if ward else f"/etc/{USER}.env")
 
 
 def new_text(host: str, *, backup_key: str, database: str, ward: str = "") -> str:
-    """No value has a space or a quote, so that systemd, a shell, Docker and Compose all read the same."""
+    """Return the text of a new environment file, with newly generated keys.
+
+    No value contains a space or a quote, so that systemd, a shell, Docker and Compose all read it the same way.
+    """
     values = {
         "SECRET_KEY": secrets.token_hex(32),
         "CASE_KEYS": Fernet.generate_key().decode(),
@@ -47,7 +53,10 @@ def new_text(host: str, *, backup_key: str, database: str, ward: str = "") -> st
 
 
 def read(path: Path) -> dict[str, str]:
-    """As systemd reads an EnvironmentFile. Raises OSError, and ValueError for a quote that is not closed."""
+    """Parse an environment file into a dict, as systemd reads an EnvironmentFile.
+
+    Raises OSError, or ValueError for an unclosed quote.
+    """
     values = {}
     for line in map(str.strip, path.read_text(encoding="utf-8").splitlines()):
         name, is_set, value = map(str.strip, line.partition("="))

@@ -1,1 +1,1 @@
-"""`manage doctor`: what is wrong with an installation, and the way out."""
+"""The checks of `manage doctor`, which report what is wrong with an installation and how to fix it."""

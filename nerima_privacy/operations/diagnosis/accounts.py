@@ -1,4 +1,4 @@
-"""The check of the accounts that no directory watches over, or that cannot sign in through theirs."""
+"""Checks for user accounts that the directory cannot disable, or that cannot sign in through it."""
 
 from collections.abc import Iterator, Sequence
 
@@ -13,7 +13,7 @@ _MAKE_LOCAL = "このシステムのパスワードに切り替えるには、re
 
 
 def check_accounts() -> Iterator[Finding]:
-    """Name the active users concerned, by what follows for them."""
+    """Yield warnings that list the active users who cannot sign in through the directory, or whom it cannot disable."""
     users = list(User.objects.filter(is_active=True))
     for method, variable in ((SignInMethod.LDAP, "LDAP_SERVER"), (SignInMethod.OPENID, "OIDC_SERVER")):
         if not getattr(settings, variable):

@@ -1,4 +1,4 @@
-"""Why a connection to another machine fails, with the way out."""
+"""Explains why a connection to another machine fails, and how to fix it."""
 
 import socket
 import ssl
@@ -12,7 +12,7 @@ from nerima_privacy.operations.diagnosis.findings import first_line
 _OUT_OF_DATE = (9, 10)
 _UNKNOWN_AUTHORITY = (2, 7, 18, 19, 20, 21)
 _OTHER_NAME = (62, 64)
-# What OpenSSL says in the strict mode that Python 3.13 turned on, and what the certificate lacks then.
+# OpenSSL's message in the strict mode that Python 3.13 enabled -> what the certificate lacks.
 _STRICT = {
     "CA cert does not include key usage": "認証局の証明書に鍵用途（keyUsage の keyCertSign）がない",
     "Basic Constraints of CA cert not marked critical": "認証局の証明書の basicConstraints が critical でない",
@@ -22,7 +22,10 @@ _STRICT = {
 
 
 def strict_remedy(error: OSError, usual: str) -> str:
-    """No setting helps with a certificate that browsers accept and Python does not."""
+    """Return advice to have the certificate reissued if `error` comes from strict TLS verification, otherwise `usual`.
+
+    Browsers accept such a certificate but Python does not, and no setting changes that.
+    """
     for said, lack in _STRICT.items():
         if said in str(error):
             return (
@@ -32,7 +35,7 @@ def strict_remedy(error: OSError, usual: str) -> str:
 
 
 def authority_file_fault(variable: str) -> str:
-    """Return why the file that this setting names cannot serve as an authority, or "" if it can or none is named."""
+    """Return why the CA certificate file in the setting `variable` is unusable, or "" if it is usable or unset."""
     path = getattr(settings, variable)
     if not path:
         return ""
@@ -57,7 +60,10 @@ def _is_der(path: Path) -> bool:
 
 
 def connection_cause(error: OSError, *, server: str, authority: str) -> str:
-    """Explain an error of the network or of TLS. `server` and `authority` name the variables to check."""
+    """Return the cause of a network or TLS error, with advice for the operator.
+
+    `server` and `authority` are the names of the settings for the host and the CA file, for use in the message.
+    """
     match error:
         case ssl.SSLCertVerificationError():
             return _certificate_cause(error, server, authority)

@@ -1,4 +1,4 @@
-"""Checks of the other machines that the settings name: the proxy and the directory."""
+"""Checks the other machines that the settings name: the proxy, the LDAP directory and the OpenID Connect provider."""
 
 import ssl
 from collections.abc import Iterator
@@ -20,7 +20,7 @@ from nerima_privacy.operations.diagnosis.findings import Finding, first_line, wa
 from nerima_privacy.operations.diagnosis.machine import is_production
 
 TIMEOUT = 10  # seconds
-_NAMES_ASKED = 200  # in one filter
+_NAMES_ASKED = 200  # most usernames in one LDAP filter
 _BASE_DN = "LDAP_BASE_DN、LDAP_USERNAME_ATTRIBUTE と、LDAP_BIND_DN の読取りの権限を確認してください。"
 _DISCOVERED = ("issuer", "authorization_endpoint", "token_endpoint", "userinfo_endpoint", "jwks_uri")
 _LOOP = "プロキシが X-Forwarded-Proto を送り、PROXY_SSL_HEADER がその名前になっているか確認してください。"
@@ -31,7 +31,7 @@ _STATUSES: dict[int, str] = {
 
 
 def check_proxy() -> Iterator[Finding]:
-    """The headers, by the settings and by a request for the sign-in page as a browser makes it."""
+    """Check the reverse proxy in production: the header settings, and a real request for the sign-in page."""
     if not is_production():
         return
     if settings.SECURE_SSL_REDIRECT and not settings.SECURE_PROXY_SSL_HEADER:
@@ -68,7 +68,7 @@ def _sign_in_page(address: str) -> Iterator[Finding]:
 
 
 def check_directory() -> Iterator[Finding]:
-    """Search each server with the application's own account."""
+    """Check the LDAP settings, and search each LDAP server with the application's own account."""
     if faults := directory.setting_faults():
         yield from map(Finding, faults)
         return
@@ -87,7 +87,10 @@ def check_directory() -> Iterator[Finding]:
 
 
 def check_openid_connect() -> Iterator[Finding]:
-    """Fetch the discovery document as a sign-in does. Only a sign-in can prove the secret."""
+    """Check the OpenID Connect settings by fetching the discovery document, as a sign-in does.
+
+    The client secret is not verified, because only a real sign-in can do that.
+    """
     if not settings.OIDC_SERVER:
         return
     if fault := causes.authority_file_fault("OIDC_CA_FILE"):
@@ -101,7 +104,7 @@ def check_openid_connect() -> Iterator[Finding]:
             response = session.get(provider.server_url)
         response.raise_for_status()
         document = response.json()
-    except OSError as error:  # the errors of requests are of this class, that of its JSON too
+    except OSError as error:  # requests' exceptions, including its JSON error, subclass OSError
         remedy = "OIDC_SERVER と、独自の認証局の場合は OIDC_CA_FILE を確認してください。"
         yield Finding(
             f"{provider.server_url} を取得できません（{first_line(error)}）。{causes.strict_remedy(error, remedy)}"
@@ -114,7 +117,7 @@ def check_openid_connect() -> Iterator[Finding]:
 
 
 def check_usernames() -> Iterator[Finding]:
-    """Whether a directory's names lead to this application's users, and each to one."""
+    """Report usernames that differ only in case, and warn if LDAP knows none of the recently active users."""
     for group in names.ambiguous_names():
         yield Finding(
             f"利用者名「{'」と「'.join(group)}」は、大文字と小文字だけが異なるため、認証基盤からはログインできません。"

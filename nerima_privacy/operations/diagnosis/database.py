@@ -1,4 +1,4 @@
-"""Checks of the database. All but `check_operation` also work on the tables of an earlier release."""
+"""Checks of the database. All except `check_operation` also work on the tables of an earlier release."""
 
 import sqlite3
 from collections.abc import Iterator
@@ -25,13 +25,13 @@ _WAYS_OUT = {
     "password": "DATABASE_URL のパスワードを確認してください。",
     "does not exist": "createuser と createdb で、DATABASE_URL の利用者とデータベースを作成してください。",
 }
-# https://sqlite.org/wal.html#walresetbug: the release that mends it, and the backports by their series.
+# https://sqlite.org/wal.html#walresetbug: the release that fixes the bug, and the backports per release series.
 _WAL_RESET_MENDED = (3, 51, 3)
 _WAL_RESET_BACKPORTS = {(3, 44): (3, 44, 6), (3, 50): (3, 50, 7)}
 
 
 def check_connection() -> Iterator[Finding]:
-    """Past the pool, which would only say that it waited in vain."""
+    """Check that the database accepts a connection. This bypasses the pool, which would report only a timeout."""
     driver = connection.Database  # type: ignore[attr-defined]
     try:
         driver.connect(**connection.get_connection_params()).close()
@@ -43,7 +43,10 @@ def check_connection() -> Iterator[Finding]:
 
 
 def check_tables(*, will_migrate: bool = False) -> Iterator[Finding]:
-    """Encoding and release."""
+    """Check the database's encoding, and that its tables exist and match this release.
+
+    With `will_migrate`, the tables of an earlier release are accepted.
+    """
     if refusals := schema_version.refusals(will_migrate=True, will_upgrade=will_migrate):
         yield from map(Finding, refusals)
     elif not has_tables():
@@ -55,12 +58,12 @@ def check_tables(*, will_migrate: bool = False) -> Iterator[Finding]:
 
 
 def has_tables() -> bool:
-    """Whether the database was ever migrated."""
+    """Return whether the database was ever migrated."""
     return MigrationRecorder(connection).has_table()
 
 
 def check_roles(*, will_migrate: bool = False) -> Iterator[Finding]:
-    """What the role of DATABASE_URL may do on PostgreSQL."""
+    """Check that the PostgreSQL role in DATABASE_URL has the privileges that it needs, and is not a superuser."""
     if connection.vendor != "postgresql":
         return
     with connection.cursor() as cursor:
@@ -84,7 +87,9 @@ def check_roles(*, will_migrate: bool = False) -> Iterator[Finding]:
 
 
 def check_clients() -> Iterator[Finding]:
-    """Whether a backup can be made, restored and rehearsed with programs of the PostgreSQL server's version."""
+    """Check that the programs to make, restore and rehearse a backup are installed in the PostgreSQL
+    server's version.
+    """
     if connection.vendor != "postgresql":
         return
     try:
@@ -99,7 +104,10 @@ def check_clients() -> Iterator[Finding]:
 
 
 def check_sqlite() -> Iterator[Finding]:
-    """Refuse the WAL-reset bug. Only a processor for which pysqlite3 has no wheel can still meet it."""
+    """Report an error if production uses an SQLite version with the WAL-reset bug.
+
+    This can happen only on a processor for which pysqlite3 has no wheel.
+    """
     version = sqlite3.sqlite_version_info
     is_mended = version >= _WAL_RESET_BACKPORTS.get(version[:2], _WAL_RESET_MENDED)
     if connection.vendor == "sqlite" and is_production() and not is_mended:
@@ -110,7 +118,7 @@ def check_sqlite() -> Iterator[Finding]:
 
 
 def check_keys() -> Iterator[Finding]:
-    """Whether they are those of this database."""
+    """Check that the encryption and signing keys are well-formed and belong to this database."""
     try:
         yield from map(Finding, keys.problems())
         yield from map(warning, keys.warnings())
@@ -120,17 +128,23 @@ def check_keys() -> Iterator[Finding]:
 
 
 def check_stopped() -> Iterator[Finding]:
-    """What is saved after the backup would be lost on the way back, and the earlier program would meet new tables."""
+    """Report an error if the service's worker is still running before an upgrade.
+
+    Data saved after the backup would be lost in a rollback, and the old program would run on the new tables.
+    """
     if MigrationRecorder.Migration.objects.annotate(lives=signs().any_worker()).values_list("lives", flat=True).first():
         yield Finding("サービスが稼働中です。停止してから（systemctl stop nerima-privacy など）、実行してください。")
 
 
 def check_operation() -> Iterator[Finding]:
-    """Worker, store, backup, verification and disk, as 稼働状況 shows them."""
+    """Check the worker, file store, backups, trail verification and disk space, as the system state page (稼働状況)
+    does.
+    """
     yield from (Finding(f"{part.name}：{part.fault}") for part in parts() if part.fault)
     with municipality.holding(reads_on_demand=True):
         found = problems.problems(timezone.now())
-    yield from (Finding(f"{one.fact}{one.remedy}") for one in found if one.code != "worker")  # `parts` has it
+    # `parts` already reports the worker
+    yield from (Finding(f"{one.fact}{one.remedy}") for one in found if one.code != "worker")
     if settings.BACKUP_KEY:
         yield from check_recipient(settings.BACKUP_KEY)
     elif is_production():

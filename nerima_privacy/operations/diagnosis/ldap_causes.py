@@ -1,4 +1,7 @@
-"""Why a directory is unavailable. libldap says SERVER_DOWN for nearly everything, so Python connects once more."""
+"""Explains why an LDAP server is unavailable.
+
+libldap reports SERVER_DOWN for nearly everything, so this module connects again from Python to find the cause.
+"""
 
 import socket
 import ssl
@@ -10,7 +13,7 @@ from nerima_core.signin.ldap import directory
 from nerima_privacy.operations.diagnosis.causes import connection_cause
 
 _PORTS = {"ldap": 389, "ldaps": 636}
-_START_TLS = bytes.fromhex("301d02010177188016") + b"1.3.6.1.4.1.1466.20037"  # the request of RFC 4511, 4.14.1
+_START_TLS = bytes.fromhex("301d02010177188016") + b"1.3.6.1.4.1.1466.20037"  # the StartTLS request, RFC 4511, 4.14.1
 _NO_BASE = "LDAP_BASE_DN の場所が、このディレクトリーにありません。値を確認してください。"
 _REFUSALS = {
     "INVALID_CREDENTIALS": (

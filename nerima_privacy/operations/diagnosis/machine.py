@@ -19,12 +19,14 @@ from nerima_privacy.operations.diagnosis.findings import Finding, warning
 
 
 def is_production() -> bool:
-    """Whether these are the settings of a ward's server."""
+    """Return whether the production settings are in use."""
     return getattr(settings, "REFUSE_UNSAFE_START", False)
 
 
 def check_settings() -> Iterator[Finding]:
-    """What a start refuses."""
+    """Check for unsafe settings that would prevent a start, for non-production settings and for an
+    unwritable VAR_DIR.
+    """
     yield from (Finding(f"{one.msg}{one.hint or ''}") for one in run_checks(tags=[Tags.security]) if one.is_serious())
     if not is_production():
         yield warning("本番の設定ではありません。サーバーでは nerima-privacy as-service doctor で診断してください。")
@@ -35,7 +37,7 @@ def check_settings() -> Iterator[Finding]:
 
 
 def check_packages() -> Iterator[Finding]:
-    """Libraries, fonts and programs."""
+    """Check that the required libraries, fonts and programs are installed."""
     if lines := summary(run_checks(tags=[printing.TAG, redaction.TAG])):
         yield Finding("".join(lines))
     elif not glyphs.has_name_font():
@@ -46,7 +48,7 @@ def check_packages() -> Iterator[Finding]:
 
 
 def check_recipient(key: str) -> Iterator[Finding]:
-    """Whether age takes the public key of the backups; `check_packages` names a missing age."""
+    """Check that age accepts `key` as the public key for backups. `check_packages` reports if age is not installed."""
     try:
         if shutil.which("age"):
             databases.run(["age", "--armor", f"--recipient={key}", os.devnull])
@@ -55,7 +57,7 @@ def check_recipient(key: str) -> Iterator[Finding]:
 
 
 def check_system_files() -> Iterator[Finding]:
-    """Units and proxy configuration that an earlier release installed."""
+    """Warn about installed systemd units and nginx files that lack lines of this release's versions."""
     files = system_files.SystemFiles(settings.BASE_DIR, settings.IS_INSTALLED)
     for path, name, lacking in files.outdated(system_files.SYSTEM_CONFIGURATION):
         remedy = (
@@ -68,6 +70,6 @@ def check_system_files() -> Iterator[Finding]:
 
 
 def check_static_files() -> Iterator[Finding]:
-    """Production serves collected files only."""
+    """Check that `collectstatic` has been run in production, which serves only the collected files."""
     if is_production() and not (Path(settings.STATIC_ROOT) / "staticfiles.json").exists():
         yield Finding(f"静的ファイルがありません。{settings.MANAGE_COMMAND} collectstatic を実行してください。")

@@ -1,4 +1,4 @@
-"""The check of the mail server. Many servers accept any connection, and refuse only at the sender or the recipient."""
+"""Checks the mail server. Many servers accept any connection, and reject only the sender or the recipient."""
 
 import smtplib
 from collections.abc import Iterator
@@ -24,7 +24,10 @@ _SIGN_IN = "利用者名とパスワード（EMAIL_HOST_USER、EMAIL_HOST_PASSWO
 
 
 def check_mail(test_address: str = "") -> Iterator[Finding]:
-    """Go as far as one recipient of each of the staff's domains, or send a whole mail to `test_address`."""
+    """Check the mail settings and server, and send a test mail if `test_address` is given.
+
+    Without it, nothing is sent: the server is only asked whether it accepts one staff address per domain.
+    """
     if not settings.MAIL_SERVER["host"]:
         message = "EMAIL_HOST が未設定のため、メールでは通知しません。必要なら、メールサーバーを設定してください。"
         yield Finding(message, is_warning=not test_address)
@@ -43,7 +46,8 @@ def check_mail(test_address: str = "") -> Iterator[Finding]:
         yield _undelivered(refusal)
     except delivery.ServerFault as failure:
         finding = _server_fault(failure)
-        yield Finding(finding.message) if test_address else finding  # a test mail is not sent again
+        # always an error, because a test mail is not retried
+        yield Finding(finding.message) if test_address else finding
     except ValueError:
         yield Finding(f"MAIL_FROM の書式と、{_SIGN_IN}に全角文字がないことを確認してください。")
 
@@ -51,14 +55,14 @@ def check_mail(test_address: str = "") -> Iterator[Finding]:
 def _probe_recipients() -> Iterator[Finding]:
     addresses = _staff_addresses()
     if not addresses:
-        with suppress(delivery.Undelivered):  # a sender needs no mailbox
+        with suppress(delivery.Undelivered):  # the sender's address need not have a mailbox
             delivery.probe(parseaddr(settings.DEFAULT_FROM_EMAIL)[1])
         yield warning("職員のメールアドレスがないため、宛先は未確認です。doctor --test-mail 宛先 で確認してください。")
     for address in addresses:
         try:
             delivery.probe(address)
         except delivery.ServerUnavailable:
-            raise  # each further refused sign-in could lock the account
+            raise  # more rejected sign-ins could lock the account
         except delivery.ServerFault as failure:
             finding = _server_fault(failure)
             yield replace(finding, message=f"{address}：{finding.message}")
@@ -67,11 +71,13 @@ def _probe_recipients() -> Iterator[Finding]:
 
 
 def _staff_addresses() -> list[str]:
-    """Return for each domain the address of the user who signed in last, which is the least likely to be stale."""
+    """Return one staff email address per domain: that of the latest user to sign in, which is least
+    likely to be stale.
+    """
     users = User.objects.filter(in_service()).exclude(email="").order_by(F("last_login").asc(nulls_first=True), "pk")
     try:
         by_domain = {address.rpartition("@")[2].lower(): address for address in users.values_list("email", flat=True)}
-    except Error:  # the checks of the database report it
+    except Error:  # the database checks report this
         return []
     return list(by_domain.values())
 

@@ -1,4 +1,4 @@
-"""The checks in their order. One that needs what an earlier one found broken is not made."""
+"""Lists the installation checks in order, and runs them. A check is skipped if its prerequisite failed."""
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
@@ -15,7 +15,7 @@ _MARKS = {"ok": "正常", "warning": "注意", "error": "異常", "skipped": "�
 
 @dataclass(frozen=True)
 class Check:
-    """`needs`: the code of a check that must have passed."""
+    """One check of the installation. `needs` is the code of a check that must pass first."""
 
     code: str
     subject: str
@@ -25,7 +25,7 @@ class Check:
 
 @dataclass(frozen=True)
 class Result:
-    """`state` is "ok", "warning", "error" or "skipped"."""
+    """The outcome of one installation check. `state` is "ok", "warning", "error" or "skipped"."""
 
     code: str
     subject: str
@@ -62,7 +62,8 @@ INSTALLATION = [
     Check("accounts", "利用者と認証基盤の照合（設定時）", accounts.check_accounts, "tables"),
 ]
 BEFORE_UPGRADE = [*_basics(will_migrate=True), Check("stopped", "サービスの停止", database.check_stopped, "tables")]
-# What a release may ask of the operator: packages, files under /etc, and how the other machines are reached.
+# The checks repeated after an upgrade. A release may need the operator to change packages, files under /etc, or
+# connections to other machines.
 _OUTLASTING = {
     "packages",
     "system_files",
@@ -78,7 +79,7 @@ _OUTLASTING = {
 
 
 def installation_checks(test_address: str) -> Iterator[Check]:
-    """Yield all checks. With an address, the check of mail sends a test mail there."""
+    """Yield all installation checks. If `test_address` is given, the mail check sends a test mail to it."""
     for check in INSTALLATION:
         if check.code == "mail":
             yield replace(check, run=partial(mail.check_mail, test_address))
@@ -87,13 +88,16 @@ def installation_checks(test_address: str) -> Iterator[Check]:
 
 
 def left_after_upgrade() -> list[Result]:
-    """What this installation still needs from its operator. A ward without mail has chosen that."""
+    """Run the post-upgrade checks, and return the results that need the operator's attention.
+
+    Mail is checked only if a server is configured, because a ward may choose not to use mail.
+    """
     codes = _OUTLASTING | ({"mail"} if settings.MAIL_SERVER["host"] else set())
     return [result for result in results(one for one in INSTALLATION if one.code in codes) if result.messages]
 
 
 def results(checks: Iterable[Check]) -> Iterator[Result]:
-    """One for each of `checks`, as soon as it is known."""
+    """Run `checks` in order, yielding a Result for each. A check whose prerequisite has not passed is skipped."""
     passed = {""}
     for check in checks:
         if check.needs not in passed:
@@ -101,7 +105,7 @@ def results(checks: Iterable[Check]) -> Iterator[Result]:
             continue
         try:
             found = list(check.run())
-        except (Error, OSError, ValueError) as error:  # ValueError: a malformed key, which "settings" has named
+        except (Error, OSError, ValueError) as error:  # ValueError: a malformed key, which the "settings" check reports
             found = [Finding(f"確認できません（{first_line(error)}）。先に、他の異常を解消してください。")]
         state = "ok" if not found else "warning" if all(one.is_warning for one in found) else "error"
         if state != "error":

@@ -1,4 +1,7 @@
-"""How the last backup ended. Noted in VAR_DIR, and on PostgreSQL for the other hosts too, which make none."""
+"""Records and reads the outcome of the last backup.
+
+It is stored in VAR_DIR, and on PostgreSQL also in the shared cache, for the other hosts that make no backups.
+"""
 
 import json
 import shutil
@@ -24,7 +27,11 @@ _KEY = "last-backup"
 
 @dataclass(frozen=True)
 class Backups:
-    """When the last whole one was made; when a later one failed; whether their disk was nearly full then."""
+    """The status of the backups.
+
+    `made_at` is when the last complete backup was made, and `failed_at` when a later attempt failed. `is_cramped` says
+    whether the backup disk was nearly full at the last attempt.
+    """
 
     made_at: datetime | None
     failed_at: datetime | None
@@ -32,7 +39,7 @@ class Backups:
 
 
 def scarce_room(folder: Path) -> int | None:
-    """The free bytes of a disk that is nearly full, else None."""
+    """Return the free bytes on the disk of `folder` if it is nearly full, otherwise None."""
     try:
         total, _, free = shutil.disk_usage(folder)
     except OSError:
@@ -42,7 +49,10 @@ def scarce_room(folder: Path) -> int | None:
 
 @contextmanager
 def recorded(folder: Path) -> Iterator[None]:
-    """Note how the block ends, which makes a backup in `folder`. What is not noted leaves the attempt's marker."""
+    """Wrap the making of a backup in `folder`, and record whether it succeeded.
+
+    If the outcome cannot be recorded, the attempt's marker file remains, which counts as a failure.
+    """
     has_failed = True
     try:
         yield
@@ -60,19 +70,19 @@ def recorded(folder: Path) -> Iterator[None]:
             with temp_files.whole_file(_path()) as file:
                 file.write(json.dumps(note).encode())
             _marker().unlink(missing_ok=True)
-            _path().chmod(0o644)  # root may have made this one by hand
+            _path().chmod(0o644)  # root may have run this backup by hand
         if connection.vendor == "postgresql":
             with suppress(Error):
                 cache.set(_KEY, note, None)
 
 
 def has_succeeded() -> bool:
-    """Return whether a backup was ever made. Only a host that has made none asks the others."""
+    """Return whether a backup was ever made. The other hosts' record is read only if this host has made none."""
     return (archives.last_made() or read().made_at) is not None
 
 
 def read() -> Backups:
-    """One query on PostgreSQL, none on SQLite."""
+    """Return the status of the backups across all hosts. Takes one query on PostgreSQL and none on SQLite."""
     notes: list[dict[str, Any]] = []
     made = [archives.last_made()]
     with suppress(OSError, ValueError):

@@ -1,4 +1,4 @@
-"""Tells the administrators and the office of each problem: when it begins, and again while it lasts."""
+"""Notifies the administrators and the office of each operational problem, at its start and again while it lasts."""
 
 import socket
 from datetime import datetime, timedelta
@@ -20,23 +20,30 @@ REPEAT = timedelta(days=3)
 
 
 def notify(now: datetime) -> None:
-    """By notice and so by mail. A problem that has ended is forgotten: its return is told at once."""
+    """Send the administrators and the office a notice, and thus a mail, about each current operational problem.
+
+    A notice is repeated only after `REPEAT`. A problem that has ended is forgotten, so a recurrence is reported at
+    once.
+    """
     found = {problem.code: problem for problem in problems(now) if not problem.is_expected}
     cache.delete_many([_key(code) for code in CODES if code not in found])
     error_isolation.each(found.values(), lambda problem: _notify(problem, now))
 
 
 def url_of(problem: Problem) -> str:
-    """Its line on 稼働状況."""
+    """Return the URL of the problem's entry on the system state page (稼働状況)."""
     return f"{reverse('system_state')}#problem-{problem.code}"
 
 
 def is_worth_mailing(url: str) -> bool:
-    """Return False for the notice of a problem that is over by the time its mail arrives."""
+    """Return whether the notice that links to `url` should be mailed.
+
+    It should not if it concerns an operational problem that will be over when the mail arrives.
+    """
     _, is_problem, code = url.partition("#problem-")
-    if not is_problem or code == "disk":  # the worker that mails may not see the disk of the host that warned
+    if not is_problem or code == "disk":  # the mailing worker may not see the disk of the host that warned
         return True
-    if code == "mail":  # it could only arrive once mail works again
+    if code == "mail":  # this mail could only arrive once mail works again
         return False
     return any(problem.code == code for problem in problems(timezone.now()))
 
@@ -53,5 +60,8 @@ def _notify(problem: Problem, now: datetime) -> None:
 
 
 def _key(code: str) -> str:
-    """A disk is one host's: the worker of another must not take its problem for ended."""
+    """Return the cache key that stores when the problem `code` was last notified.
+
+    The disk problem's key includes the host name, so that another host's worker does not treat the problem as ended.
+    """
     return f"problem-told:{code}:{socket.gethostname() if code == 'disk' else ''}"

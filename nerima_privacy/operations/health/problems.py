@@ -1,4 +1,4 @@
-"""稼働上の問題: what the operator has to mend, from the facts of this moment. No other machine is asked."""
+"""Computes the current operational problems (稼働上の問題) for the operator to fix. No other machine is contacted."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -20,26 +20,33 @@ from nerima_core.organization.models import Assignment, Role, Ward
 from nerima_privacy.operations.health import backups
 from oversight.audits.models import TrailCheck
 
-OVERDUE = timedelta(hours=26)  # of what is done each night
-FIRST_BACKUP_WITHIN = timedelta(days=7)  # of the eight questions
+OVERDUE = timedelta(hours=26)  # age at which a nightly backup or verification is overdue
+FIRST_BACKUP_WITHIN = timedelta(days=7)  # counted from the initial setup
 CODES = ("backup", "backup-disk", "disk", "verification", "trail", "worker", "mail", "undelivered", "chores")
 DEMO_IS_CALM = "見本の区のため、バックアップと履歴の検証の未実施は警告しません。"
 
 
 @dataclass(frozen=True)
 class Problem:
-    """One of CODES: what it is about, how that stands, the fact as a sentence, and the way out."""
+    """An operational problem, such as a failed backup.
+
+    It has one of `CODES`, labels for its subject and state, a sentence with the fact, and the remedy.
+    """
 
     code: str
     subject: str
     state: str
     fact: str
     remedy: str
-    is_expected: bool = False  # in a new ward: 稼働状況 has it, but it is no task and nobody is notified
+    # normal in a new ward: shown on the system state page (稼働状況), but raises no task or notice
+    is_expected: bool = False
 
 
 def problems(now: datetime) -> list[Problem]:
-    """All that there are; one query, two on PostgreSQL, and some more where the queue is behind."""
+    """Return all current operational problems, or [] if WATCH_OPERATION is off.
+
+    Takes one query, two on PostgreSQL, and a few more if the queue is behind.
+    """
     if not settings.WATCH_OPERATION:
         return []
     made, checks = backups.read(), TrailCheck.objects.order_by("-pk")
@@ -53,7 +60,7 @@ def problems(now: datetime) -> list[Problem]:
         Exists(Assignment.objects.filter(role=Role.OFFICE)),
     )
     begun_at, checked_at, faults, is_behind, is_calm, started_on, has_office = facts[0]
-    if started_on is None and not has_office:  # the questions are still to be answered
+    if started_on is None and not has_office:  # the initial setup is not done yet
         started_on = timezone.localdate(begun_at)
     is_new = started_on is not None and timezone.localdate(now) - started_on < FIRST_BACKUP_WITHIN
     return [
@@ -66,12 +73,15 @@ def problems(now: datetime) -> list[Problem]:
 
 
 def _demo_clerks() -> QuerySet:
-    """Return the clerks of a demo on somebody's own machine, which nobody backs up or leaves running at night."""
+    """Return the demo's clerk accounts, or an empty QuerySet in production.
+
+    They identify a demo on a personal machine, which nobody backs up or leaves running at night.
+    """
     return demo.clerks().none() if getattr(settings, "REFUSE_UNSAFE_START", False) else demo.clerks()
 
 
 def remarks() -> list[str]:
-    """What is no problem, but limits what the operator is told."""
+    """Return notes on why the operator may miss warnings: this is a demo ward, or no mail server is configured."""
     if _demo_clerks().exists():
         return [DEMO_IS_CALM]
     return (
@@ -95,7 +105,7 @@ def _overdue_backup(made: backups.Backups, now: datetime, is_new: bool) -> Itera
 
 
 def _overdue_verification(ended_at: datetime | None, begun_at: datetime, now: datetime) -> Iterator[Problem]:
-    if now - (ended_at or begun_at) > OVERDUE:  # a new ward has not had its first night
+    if now - (ended_at or begun_at) > OVERDUE:  # a new ward has not had its first nightly run yet
         remedy = localize(
             "db_worker のサービスとログを確認してください。情報公開課は「履歴の検証」からも実行できます。"
         )

@@ -1,1 +1,1 @@
-"""公表サイト: the public pages as files for another server (docs/public-site.md). Start at `catalog`."""
+"""Exports the public pages as static files for another server (公表サイト, docs/public-site.md). Start at `catalog`."""

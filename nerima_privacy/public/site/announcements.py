@@ -1,4 +1,4 @@
-"""What a step that publishes says of the public site."""
+"""Messages about the exported public site, shown after an action that changes public content."""
 
 from django.contrib import messages
 from django.http import HttpRequest
@@ -11,7 +11,10 @@ from nerima_privacy.public.site import changes
 
 
 def announce_site_update(request: HttpRequest, actions: set[str]) -> None:
-    """Say that the site is still to be updated, or ask how the municipality publishes."""
+    """After `actions` that affect the public site, add a warning message that the site needs a new upload.
+
+    If no publication method has been chosen yet, the message asks for one instead.
+    """
     if not actions & AFFECTING_THE_SITE:
         return
     method = municipality.last_read().publication_method

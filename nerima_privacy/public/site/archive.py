@@ -1,4 +1,4 @@
-"""Writes the public pages into a ZIP: each is rendered by its own view, and its links lead to further files."""
+"""Writes the public pages into a ZIP, by rendering each with its own view and following its links."""
 
 import posixpath
 import re
@@ -33,19 +33,19 @@ from nerima_privacy.public.site.catalog import Listed
 from nerima_privacy.public.site.middleware import ASSETS, ROOT
 
 _LINK = re.compile(rf'(?<= )(href|src|action)="({ROOT}[^"]*)"')
-_AS_ISSUED = "as_issued=1"  # the one query that names another file; the others only narrow or fill in
+_AS_ISSUED = "as_issued=1"  # the only query string that names another file; others filter or prefill
 _FILES_A_PAGE = 3  # HTML, JSON and PDF
 
 
 def file_name(url: str) -> str:
-    """Of a public URL, from the top of the ZIP."""
+    """Return the path within the ZIP for a public URL."""
     parts = urlsplit(url)
     name = parts.path.removeprefix(ROOT) + ("index.html" if parts.path.endswith("/") else "")
     return name.replace(".pdf", "-as-issued.pdf") if parts.query == _AS_ISSUED else name
 
 
 class _Request(HttpRequest):
-    """Without a host: what a view makes absolute gets the public address."""
+    """A synthetic GET request for rendering a public page. It has no host, so absolute URLs use the public address."""
 
     def __init__(self, url: str, absolute: Callable[[str], str]) -> None:
         super().__init__()
@@ -59,7 +59,10 @@ class _Request(HttpRequest):
 
 
 class Archive:
-    """One export. `report` hears how many files are written, and of about how many."""
+    """The writer of one ZIP export of the public site.
+
+    `report` is called with the number of files written and the estimated total.
+    """
 
     def __init__(self, target: ZipFile, setting: Setting, report: Callable[[int, int], None]) -> None:
         self._target, self._setting, self._report = target, replace(setting, is_export=True), report
@@ -69,7 +72,9 @@ class Archive:
         self._written = 0
 
     def write(self, pages: Mapping[str, Listed], former: Collection[str]) -> None:
-        """Write the front page, `pages`, the `former` URLs that still exist, all that they lead to, and attachments."""
+        """Write the front page, `pages`, the `former` URLs that still exist, everything they link to, and the
+        attachments.
+        """
         urls = [*pages, *former]
         self._expected = _FILES_A_PAGE * len(urls)
         with EXPORTED.set(self._setting):
@@ -83,7 +88,10 @@ class Archive:
             self._report(self._written, self._written)
 
     def _write_registers(self) -> None:
-        """First, so that the sheets are printed side by side and not one by one by their view."""
+        """Write each public register's PDFs and Excel table to the ZIP.
+
+        This runs first, so that the sheets are printed in parallel and not one at a time by their view.
+        """
         for register in open_today(self._setting):
             name = f"{attachments.FOLDER}/{register.code}"
             for url, file in register_pdfs.prints(register, self._setting):
@@ -106,7 +114,10 @@ class Archive:
         self._add(attachments.CONTENTS, BytesIO(xlsx_bytes(attachments.HEADINGS, contents, title="添付ファイル")))
 
     def _copy(self, name: str, new_name: str) -> None:
-        """A ZIP cannot be read while one of its files is being written."""
+        """Copy a file within the ZIP to `new_name`.
+
+        It goes through a temporary file, because a ZIP cannot be read while one of its files is being written.
+        """
         with TemporaryFile() as copy:
             with self._target.open(name) as original:
                 shutil.copyfileobj(original, copy)
@@ -124,10 +135,10 @@ class Archive:
         view, args, kwargs = resolve(request.path)
         try:
             response = view(request, *args, **kwargs)
-        except Http404:  # withdrawn without a page that says so
+        except Http404:  # withdrawn, with no page to say so
             return
         if isinstance(response, FileResponse):
-            # Closing the response itself would end a request, and with it the connection to the database.
+            # Closing the response itself would signal the end of a request, which closes the database connection.
             with cast("IO[bytes]", response.file_to_stream) as file:
                 self._add(name, file)
             return
@@ -162,5 +173,5 @@ class Archive:
 
 
 def _asset(name: str) -> bytes:
-    """From the source, or under the name that `collectstatic` gave it."""
+    """Return the content of a static file, from the source folders or else from the collected files."""
     return Path(str(finders.find(name) or staticfiles_storage.path(name))).read_bytes()

@@ -1,4 +1,4 @@
-"""The ZIP's folder `attachments/`: all that is published, as documents, for a CMS that takes no pages."""
+"""Builds the ZIP's `attachments/` folder: all published content as documents, for a CMS that cannot host pages."""
 
 from collections.abc import Iterator, Mapping
 from pathlib import PurePosixPath
@@ -22,7 +22,7 @@ _DOCUMENTS = {".pdf", ".docx", ".xlsx"}
 
 
 class Attachment(NamedTuple):
-    """One line of the folder's contents."""
+    """One row in the index of the attachments folder: a file's name, kind and title."""
 
     name: str
     label: str
@@ -30,7 +30,10 @@ class Attachment(NamedTuple):
 
 
 def copies(names: list[str], pages: Mapping[str, Listed], setting: Setting) -> Iterator[tuple[str, Attachment]]:
-    """Yield those files of the ZIP that are the document of a listed page. A register's sheets are in its volume."""
+    """Yield (name in the ZIP, Attachment) for each document among `names` that belongs to a listed public page.
+
+    The sheets of register entries are skipped, because each register's bound volume has them.
+    """
     entries = assessments.entries(setting)
     titles = {url: f"{entry['name']}　{label}" for entry in entries for url, label in entry["files"]}
     for route in ("public_request_form_pdf", "public_request_form_word"):
@@ -43,7 +46,10 @@ def copies(names: list[str], pages: Mapping[str, Listed], setting: Setting) -> I
 
 
 def assessment_notice(setting: Setting) -> bytes | None:
-    """Print what the page says beside the 評価書, such as until when and where opinions are taken."""
+    """Return a PDF of the public assessments page's text, or None if no assessment is public.
+
+    It has what accompanies the reports (評価書), such as the deadline and the address for comments.
+    """
     entries = assessments.entries(setting)
     if not entries:
         return None

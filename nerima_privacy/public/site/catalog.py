@@ -1,4 +1,4 @@
-"""What is public today, page by page. The export, its search and the office's task all start from `SOURCES`."""
+"""Lists what is public today, page by page. The export, its search and the office's task all use `SOURCES`."""
 
 import json
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
@@ -36,15 +36,15 @@ from registry.activities.models import CustomField
 
 @dataclass(frozen=True)
 class Item:
-    """One public page with its PDF and data, or (with a # in its URL) a part of many pages.
+    """One public page with its PDF and data, or a part shared by many pages if its URL contains "#".
 
-    texts      what the search finds it by; without any it is not listed there
-    facts      whatever else the page shows, as far as it can change
-    is_urgent  a new or changed one cannot wait
-    leads      a search that contains one of these words finds it
-    kind       of a register's entry, for the words that ask for that kind (public.topics)
-    summary    stands under a title that says too little
-    edition    the first day of an entry's version, which a change (変更) moves and a correction (訂正) does not
+    texts      the text that the search matches; an item without any is not searchable
+    facts      everything else on the page that can change
+    is_urgent  whether the site must be updated at once when the item is new or changed
+    leads      a query that contains one of these words finds the item
+    kind       a register entry's kind, for search words that stand for the whole kind (`public.topics`)
+    summary    shown under a title that says too little
+    edition    the first day of an entry's version; a change (変更) moves it and a correction (訂正) does not
     """
 
     url: str
@@ -61,7 +61,7 @@ class Item:
 
 
 class Listed(NamedTuple):
-    """What an export remembers of an item."""
+    """The summary of a public page that an export stores, with a digest of its content to detect changes."""
 
     label: str
     title: str
@@ -143,7 +143,11 @@ def _guide(setting: Setting) -> Iterator[Item]:
 
 
 def _frame(setting: Setting) -> Iterator[Item]:
-    """A field of its own for each item of 業務登録, so that a narrower policy is a withdrawal."""
+    """Yield the items for content shared by many public pages, such as the contact details and the PDF layouts.
+
+    Each public field of the activity register (業務登録) is a separate item, so that hiding a field counts as a
+    removal.
+    """
     front, label, town = reverse("public_front"), "各ページの共通部分", municipality.current()
     names = ("licence", "licence_url", "contact", "request_url", "postal_guide", "notice", "keeps_names")
     chosen = [getattr(setting.policy, name, "") or "" for name in names]
@@ -174,7 +178,7 @@ _LISTED: ResultCache[dict[str, Listed]] = ResultCache()
 
 
 def listing(setting: Setting, sources: Iterable[Source] = SOURCES) -> dict[str, Listed]:
-    """By URL. A source is read again only after a write to its tables."""
+    """Return a dict from URL to the summary of each public page. Each source is cached until its tables are written."""
     state = memo_key(setting)
     trail: dict[int, object] = {}
     parts = (_LISTED.get((source, state), partial(_listed, source, setting), trail) for source in sources)
@@ -182,7 +186,7 @@ def listing(setting: Setting, sources: Iterable[Source] = SOURCES) -> dict[str, 
 
 
 def memo_key(setting: Setting) -> Hashable:
-    """Return what a kept result depends on besides its own queries."""
+    """Return a cache key for the state that a public result depends on besides its queries: `setting` and the ward."""
     return _digest(asdict(setting)), municipality.last_read()
 
 

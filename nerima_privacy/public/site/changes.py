@@ -1,4 +1,4 @@
-"""How the public pages differ from the copy that was last put up."""
+"""Compares the public pages with the export that was last uploaded."""
 
 from datetime import date
 from typing import NamedTuple
@@ -19,7 +19,7 @@ from registry.file_register.models import PublicEntry
 
 
 class PageChangeKind(models.TextChoices):
-    """In the order in which they are listed."""
+    """How a public page differs from the uploaded site. The members are in display order."""
 
     REMOVED = "removed", "削除"
     CHANGED = "changed", "変更"
@@ -27,7 +27,7 @@ class PageChangeKind(models.TextChoices):
 
 
 class Change(NamedTuple):
-    """One page that differs."""
+    """A public page that was removed, changed or added since an export."""
 
     kind: PageChangeKind
     url: str
@@ -36,7 +36,11 @@ class Change(NamedTuple):
 
     @property
     def is_urgent(self) -> bool:
-        """A withdrawal, a correction that takes words out, a leak, or an entry with withheld items."""
+        """Whether the site must be updated at once for this change.
+
+        That is so for a removal, a change that deletes text, and an urgent page: an incident, the assessments or an
+        entry with withheld items.
+        """
         return self.kind == PageChangeKind.REMOVED or self.loses_words or self.page.is_urgent
 
 
@@ -44,12 +48,15 @@ _PENDING: ResultCache[dict[str, Change]] = ResultCache()
 
 
 def uploads() -> QuerySet[SiteExport]:
-    """The exports that were put up, the last one first."""
+    """Return the site exports that were uploaded, most recent first."""
     return SiteExport.objects.exclude(uploaded_at=None).order_by("-uploaded_at", "-pk")
 
 
 def since(export: SiteExport | None, day: date) -> dict[str, Change]:
-    """By URL, the urgent ones first; without an export everything is new."""
+    """Return a dict from URL to each public page's change since `export`, urgent changes first.
+
+    If `export` is None, every page is new.
+    """
     old = {url: Listed(*page) for url, page in export.pages.items()} if export else {}
     known = setting.read(day)
     new = catalog.listing(known)
@@ -63,26 +70,30 @@ def since(export: SiteExport | None, day: date) -> dict[str, Change]:
 
 
 def is_current(export: SiteExport, day: date) -> bool:
-    """Return whether the export holds just what is public on `day`."""
+    """Return whether the export contains exactly what is public on `day`."""
     exported = {url: Listed(*page).digest for url, page in export.pages.items()}
     return exported == {url: page.digest for url, page in catalog.listing(setting.read(day)).items()}
 
 
 @request_cached
 def pending(day: date) -> dict[str, Change]:
-    """Since the last upload. One query while nothing that they are made of has been written."""
+    """Return a dict from URL to each public page's change since the last upload.
+
+    Takes one query as long as the underlying tables have not been written.
+    """
     return _PENDING.get(day, lambda: since(uploads().first(), day))
 
 
 def is_pending(url: str) -> bool:
-    """For `common.publication`."""
+    """Return whether the public page at `url` differs from the uploaded site. `common.publication` calls this."""
     return url in pending(timezone.localdate())
 
 
 def readable_on(day: date) -> Q:
-    """For the entries of the ファイル簿: where files were carried out on `day`, those in the copy that was up then.
+    """Return a filter for the entries of the public file register (ファイル簿) that had reached residents by `day`.
 
-    What was published before the municipality began here stood on its earlier site.
+    If the ward published by uploading files on that day, an entry must be in the export that was uploaded then. Entries
+    published before the ward began using this application always match, since its earlier site had them.
     """
     last_saved = Ward.history.filter(history_date__date__lte=day).order_by("-history_id").values("history_id")[:1]
     carried_out = Ward.history.filter(history_id=Subquery(last_saved), publication_method=publication.FILES)
@@ -93,5 +104,5 @@ def readable_on(day: date) -> Q:
 
 
 def has_publications(day: date) -> bool:
-    """Whether there is anything but the guide for residents to read."""
+    """Return whether the public site has any publication on `day`, not counting the request guide."""
     return bool(catalog.listing(setting.read(day), catalog.PUBLICATIONS))

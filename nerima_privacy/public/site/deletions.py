@@ -1,6 +1,6 @@
-"""Which changed pages have lost words that the uploaded copy still shows.
+"""Finds the changed public pages from which text was deleted that the uploaded site still shows.
 
-An export keeps only digests, so its words are read from the audit trail.
+An export stores only digests, so its text is reconstructed from the audit trail.
 """
 
 import re
@@ -23,11 +23,11 @@ from registry.file_register.models import PersonalFileVersion
 
 
 def pages_with_deletions(export: SiteExport, changed: Set[str], setting: Setting) -> set[str]:
-    """Return those of the `changed` URLs from which words were taken out since the export."""
+    """Return the URLs among `changed` whose pages have had text deleted since the export."""
     found: set[str] = set()
     if not changed:
         return found
-    # Today's policy holds on both sides, because a field that is no longer public is a removal of its own.
+    # Today's policy applies to both sides, because a field that was made private counts as a separate removal.
     then = replace(setting, today=timezone.localdate(export.exported_at))
     corrected = set(_corrected_entries(export))
     for source in catalog.PUBLICATIONS:
@@ -42,7 +42,10 @@ def pages_with_deletions(export: SiteExport, changed: Set[str], setting: Setting
 
 
 def _corrected_entries(export: SiteExport) -> Iterator[str]:
-    """Yield the URLs of the entries that were corrected since the export, which a later version would conceal."""
+    """Yield the URLs of the activity and file entries that were corrected since the export.
+
+    A later version of the entry would otherwise hide the correction.
+    """
     for kind, model, action, token in (
         (activities.KIND, ActivityVersion, "correct_activity", "activity__token"),
         (files.KIND, PersonalFileVersion, "correct_personal_file", "file__token"),
@@ -53,7 +56,11 @@ def _corrected_entries(export: SiteExport) -> Iterator[str]:
 
 
 def loses_words(before: Item, after: Item, *, was_corrected: bool) -> bool:
-    """A correction counts unless it only adds. A new version replaces words as a rule, so only a deletion counts."""
+    """Return whether text that a public page showed `before` has been deleted in `after`.
+
+    Any correction counts unless it only adds text. A new version normally replaces text, so it counts only if a field
+    was merely shortened.
+    """
     if before.edition != after.edition and not was_corrected:
         fields = zip(map(_letters, before.texts), map(_letters, after.texts), strict=True)
         return any(new != old and _is_within(new, old) for old, new in fields)
@@ -78,6 +85,6 @@ def _letters(text: str) -> str:
 
 
 def _is_within(shorter: str, longer: str) -> bool:
-    """Return whether insertions alone make `longer` of `shorter`."""
+    """Return whether `shorter` is a subsequence of `longer`."""
     remaining = iter(longer)
     return all(letter in remaining for letter in shorter)

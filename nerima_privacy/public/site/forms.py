@@ -16,7 +16,7 @@ def _url(name: str, help_text: str) -> forms.URLField:
 
 
 class SiteForm(StepForm):
-    """公表サイトの設定."""
+    """The form for the public site's settings (公表サイトの設定): the publication method and the URLs."""
 
     publication_method = forms.ChoiceField(
         label="公表の方法",
@@ -29,7 +29,7 @@ class SiteForm(StepForm):
     contact_url = _url("contact_url", "公表ページの末尾にリンクを表示します。")
 
     def clean_public_url(self) -> str:
-        """The names of the files are appended to it."""
+        """Reject a URL with a query, a fragment or an HTML file name, because file names are appended to it."""
         url: str = self.cleaned_data["public_url"]
         if "?" in url or "#" in url or urlsplit(url).path.endswith((".html", ".htm")):
             raise forms.ValidationError("ファイルの名称や「?」「#」以降を除き、フォルダーまでのURLを入力してください。")

@@ -1,4 +1,4 @@
-"""The public pages' style sheets under their own prefix."""
+"""Middleware that serves the public pages' static files under /public/static/."""
 
 from collections.abc import Callable
 
@@ -9,7 +9,10 @@ Handler = Callable[[HttpRequest], HttpResponseBase]
 
 
 def public_assets(get_response: Handler) -> Handler:
-    """Before WhiteNoise: a proxy then has to pass nothing but /public/."""
+    """Return middleware that rewrites /public/static/ to /static/, so that a proxy needs to expose only /public/.
+
+    It must come before WhiteNoise.
+    """
 
     def middleware(request: HttpRequest) -> HttpResponseBase:
         if request.path_info.startswith(ASSETS):

@@ -1,4 +1,4 @@
-"""The PDFs of a register: each entry's sheet, and the same pages bound as one volume with contents."""
+"""Prints a public register's PDFs: a sheet for each entry, and one volume of all sheets with a table of contents."""
 
 import logging
 from collections.abc import Iterator, Sequence
@@ -24,11 +24,11 @@ from nerima_privacy.public.setting import Setting
 
 logger = logging.getLogger("public.site.volumes")
 
-_PROCESSES = min(PROCESSES, 2)  # each holds about 150 MB
+_PROCESSES = min(PROCESSES, 2)  # each process uses about 150 MB
 
 
 def prints(register: Register, setting: Setting) -> Iterator[tuple[str, IO[bytes]]]:
-    """Yield each sheet with its URL, and last the volume without one."""
+    """Yield (URL, PDF file) for each entry that has a public PDF, and last ("", the volume of the whole register)."""
     with temp_files.folder(is_large=True) as folder:
         sheets = []
         for entry, content in _sheets(register, setting):
@@ -47,7 +47,8 @@ def _sheets(register: Register, setting: Setting) -> Iterator[tuple[Entry, bytes
     for keys in batched(list(listed.values_list("pk", flat=True)), _PROCESSES * LIFE):
         rows = list(listed.filter(pk__in=keys))
         entries = register.entries(rows, setting)
-        # A press that renewed its processes by itself would hold the old and the new ones at once.
+        # Use a new render pool for each batch. A pool that replaced its own processes would have old and new ones at
+        # once.
         with Press(_PROCESSES) as press:
             if register.kind in papers.PRINTED:
                 orders = [press.order(papers.paper(row, setting).document) for row in rows]
@@ -61,7 +62,7 @@ def _result(order: Order, entry: Entry) -> bytes:
     try:
         return order.result()
     except OSError:
-        raise  # the machine's fault, and not the sheet's
+        raise  # a problem of the machine, not of the sheet
     except Exception as fault:
         logger.exception("a public sheet could not be laid out")
         raise DomainError(

@@ -1,4 +1,4 @@
-"""The writes of the public site: how it is published, its export, and the record that an export was put up."""
+"""Services of the public site: its settings, its export as a ZIP, and the record of an export's upload."""
 
 from collections.abc import Callable
 from datetime import date
@@ -39,7 +39,10 @@ _TRIES = 3
 
 
 class Written(NamedTuple):
-    """A ZIP, open or already in the store, what it holds, and how many PDFs or parts of them were printed for it."""
+    """A finished ZIP of the public site, as an open file or as staged content.
+
+    `pages` lists its pages, and `printed` is the number of PDFs or PDF parts that were newly printed for it.
+    """
 
     file: IO[bytes] | files.StagedContent
     pages: dict[str, catalog.Listed]
@@ -47,7 +50,7 @@ class Written(NamedTuple):
 
 
 def register_export() -> None:
-    """Called while the application starts."""
+    """Register the site export's background job and its stored-file purpose. Call this at application startup."""
     jobs.register(KIND, _work, name="公表サイトのZIPの作成", repeatable=True, cancellable=True)
     types = frozenset({FileType.ZIP})
     purposes.register(
@@ -65,7 +68,10 @@ def _may_read(user: User, stored: StoredFile) -> bool:
 def edit_site(
     *, publication_method: str, public_url: str, accessibility_url: str, contact_url: str, actor: Actor
 ) -> Ward:
-    """公表サイトの設定. Raises ValidationError."""
+    """Save the public site's publication method and URLs (公表サイトの設定), and return the Ward.
+
+    Raises ValidationError.
+    """
     rules.require_action(actor, "edit_site")
     ward = _locked_ward()
     ward.publication_method, ward.public_url = publication_method, public_url and f"{public_url.rstrip('/')}/"
@@ -76,7 +82,10 @@ def edit_site(
 
 @transaction.atomic
 def publish_reports(*, on: date, actor: Actor) -> None:
-    """運用状況の掲載: changes that one answer of the policy in force. Without a policy it makes none."""
+    """Turn on the publication of annual reports (運用状況) in the public policy in force.
+
+    Without a policy, the flag is set on the Ward and no policy is created.
+    """
     rules.require_action(actor, "publish_reports")
     row = PublicPolicy.objects.select_for_update().as_of(on).first() or _locked_ward()
     if not row.publishes_reports:
@@ -92,13 +101,13 @@ def _locked_ward() -> Ward:
 
 
 def start_export(*, actor: User) -> Job:
-    """The export as a job; the user's own, if one has not ended yet."""
+    """Start a background job that exports the public site, or return the user's unfinished export job."""
     rules.require_action(actor, "export_site")
     return running_export(actor.pk) or jobs.start(KIND, title="公表サイトのZIPの作成", owner=actor)
 
 
 def running_export(user: int | None) -> Job | None:
-    """That user's export that has not ended yet."""
+    """Return the user's unfinished site export job, or None."""
     running: Job | None = Job.objects.filter(kind=KIND, owner=user, state__in=UNFINISHED).first()
     return running
 
@@ -108,7 +117,7 @@ def _work(job: Job, progress: Progress) -> None:
         progress.step(done, total)
         jobs.go_on(job)
 
-    with TemporaryFile(dir=settings.VAR_DIR) as file:  # the system's temporary folder may lie in memory
+    with TemporaryFile(dir=settings.VAR_DIR) as file:  # the system's temporary folder may be in memory
         written = write_zip(file, report)
         with files.staged(file) as content, jobs.completing(job, progress):
             store_export(written._replace(file=content), actor=job.owner)
@@ -117,10 +126,13 @@ def _work(job: Job, progress: Progress) -> None:
 
 
 def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done, total: None) -> Written:
-    """Write the public pages of one moment: what was published or withdrawn meanwhile makes it begin again."""
-    for stored in files_on_site(timezone.localdate()):  # an earlier release has put them up unexamined
+    """Write a consistent snapshot of the public pages into `file` as a ZIP.
+
+    It starts over if public content changes meanwhile, and raises DomainError after `_TRIES` attempts.
+    """
+    for stored in files_on_site(timezone.localdate()):  # an earlier release published these without examining them
         inspect_file(stored, seconds=WORKER_SECONDS)
-    # The pages of earlier copies stay, where they say that their entry was removed.
+    # Keep the pages of earlier uploads if they still render, to say that their entry was removed.
     former = {url for pages in changes.uploads().values_list("pages", flat=True).iterator(1) for url in pages}
     with pdf_cache.in_folder(Path(settings.VAR_DIR) / "site-prints") as prints:
         for _ in range(_TRIES):
@@ -137,7 +149,7 @@ def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done,
 
 @transaction.atomic
 def store_export(written: Written, *, actor: Actor) -> SiteExport:
-    """Earlier ZIPs are discarded, so that nobody puts up what has been withdrawn since."""
+    """Store the ZIP as a new SiteExport, and discard the earlier ZIPs so that nobody uploads withdrawn content."""
     rules.require_action(actor, "export_site")
     now = timezone.now()
     earlier = StoredFile.objects.filter(purpose=PURPOSE, discarded_at=None)
@@ -149,7 +161,7 @@ def store_export(written: Written, *, actor: Actor) -> SiteExport:
 
 @transaction.atomic
 def record_site_upload(export: SiteExport, *, actor: Actor) -> SiteExport:
-    """掲載の記録: from now on this export is what residents read."""
+    """Record that the export was uploaded (掲載の記録), which makes it the version that residents read."""
     rules.require_action(actor, "record_site_upload")
     export = SiteExport.objects.select_for_update().get(pk=export.pk)
     if export.uploaded_at:
@@ -159,7 +171,7 @@ def record_site_upload(export: SiteExport, *, actor: Actor) -> SiteExport:
 
 @transaction.atomic
 def undo_site_upload(export: SiteExport, *, reason: str, actor: Actor) -> SiteExport:
-    """The upload before it counts again. Raises ReasonRequired."""
+    """Undo the record of an export's upload, so that the previous upload counts again. Raises ReasonRequired."""
     rules.require_action(actor, "undo_site_upload")
     export = SiteExport.objects.select_for_update().get(pk=export.pk)
     if not export.uploaded_at:

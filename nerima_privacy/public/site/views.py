@@ -1,4 +1,4 @@
-"""The office's pages of the public site."""
+"""The office's pages for managing the exported public site."""
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -24,7 +24,7 @@ _EXPORTS_SHOWN = 10
 
 @require_GET
 def site_status(request: HttpRequest) -> HttpResponse:
-    """公表サイト: what differs from the copy last put up, and the steps to the next."""
+    """Render the public site page (公表サイト): the changes since the last upload, and the steps to the next upload."""
     today, is_carried_out = timezone.localdate(), publication.is_carried_out()
     exports = list(SiteExport.objects.defer("pages").select_related("file")[:_EXPORTS_SHOWN])
     latest = exports[0] if exports and not exports[0].file.discarded_at else None
@@ -50,7 +50,9 @@ class EditSiteView(ServiceFormView):
         return dict(Ward.objects.values(*SiteForm.base_fields).first() or {})
 
     def get_next_url(self, result: Ward) -> str:
-        """Who answered the question on another page returns to it, unless there are files to carry out now."""
+        """Return the page that the user came from, or the site status page if there is none or files
+        must be uploaded.
+        """
         came_from = local_url(self.request.POST.get("next", ""))
         return came_from if came_from and not publication.is_carried_out() else "site_status"
 
@@ -60,7 +62,7 @@ class PublishReportsView(ActionView):
     success_message = "発行した運用状況を、公表ページに掲載しました。"
 
     def get_back_url(self) -> str:
-        """To the year whose page asked."""
+        """Return the URL of the annual report page, for the year in the query string."""
         year, _error = requested_year(self.request.GET.get("year", ""), self.today)
         return reverse("annual_report", query={"year": year} if year else None)
 

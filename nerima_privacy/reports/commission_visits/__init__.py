@@ -1,1 +1,1 @@
-"""A visit of the Commission (実地調査・立入検査): a matter with grounds, departments and findings."""
+"""On-site visits by the Commission (実地調査・立入検査): their legal grounds, departments and findings."""

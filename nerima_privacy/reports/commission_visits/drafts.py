@@ -1,11 +1,14 @@
-"""The draft of a 改善状況報告."""
+"""Drafts the text of an improvement report (改善状況報告) to the Commission."""
 
 from nerima_core.common.wareki import format_date
 from nerima_privacy.reports.models import CommissionMatter
 
 
 def improvement_report(matter: CommissionMatter) -> str:
-    """Each finding with what its department has entered; empty without findings."""
+    """Return the draft text of an improvement report: each finding of the visit with the improvement entered for it.
+
+    The text is empty if the visit has no findings.
+    """
     parts = []
     findings = matter.findings.filter(is_removed=False).select_related("department__parent")
     for number, one in enumerate(findings, start=1):

@@ -1,4 +1,4 @@
-"""The Commission's findings in the year's evidence of the safeguards."""
+"""Adds the Commission's findings to the year's evidence of safeguards (安全管理措置)."""
 
 from collections.abc import Iterator
 
@@ -11,7 +11,7 @@ from oversight.safeguards.board.tables import Table, day_cell
 
 
 def finding_tables(scope: Scope) -> Iterator[Table]:
-    """Those that were open on any day of the year; no table without one."""
+    """Yield a table of the Commission's findings that were open on any day of the scope's year, if there are any."""
     found = VisitFinding.objects.filter(
         Q(department=None) | Q(department__in=scope.departments), is_removed=False, matter__received_on__lte=scope.day
     ).exclude(improved_on__lt=fiscal_year.first_day(scope.year))

@@ -1,4 +1,4 @@
-"""The forms of a visit."""
+"""Forms for a visit by the Commission and its findings."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ def _sections(condition: Q) -> Any:
 
 
 class VisitForm(OptimisticLockForm):
-    """調査の内容."""
+    """The form for a Commission visit's date, legal grounds and departments (調査の内容)."""
 
     visited_on = date_field(
         "実施日",
@@ -46,7 +46,7 @@ class VisitForm(OptimisticLockForm):
 
 
 class FindingForm(StepForm):
-    """指摘事項の登録."""
+    """The form that adds a finding to a Commission visit (指摘事項の登録)."""
 
     department: forms.Field = forms.ModelChoiceField(
         label="改善する課",
@@ -65,7 +65,7 @@ class FindingForm(StepForm):
 
 
 class EditFindingForm(FindingForm, OptimisticLockForm):
-    """指摘事項の訂正."""
+    """The form that corrects, removes or restores a finding of a Commission visit (指摘事項の訂正)."""
 
     is_removed = forms.BooleanField(
         label="この指摘事項を取り消す", required=False, help_text="履歴には残り、選択を外すと元に戻ります。"
@@ -74,7 +74,7 @@ class EditFindingForm(FindingForm, OptimisticLockForm):
 
 
 class ImprovementForm(OptimisticLockForm):
-    """改善状況の入力."""
+    """The form that reports the improvement made for a Commission finding (改善状況の入力)."""
 
     improvement = forms.CharField(label="改善の内容", widget=textarea_widget(5), validators=[reason_text])
     improved_on = date_field("改善した日", required=False, help_text="対応中の場合は空欄にします。")

@@ -1,4 +1,4 @@
-"""The writes of a visit. Its 改善状況報告 is the matter's answer."""
+"""Services for a Commission visit and its findings. Its improvement report (改善状況報告) is the matter's answer."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -27,7 +27,10 @@ def edit_visit(
     lock: int,
     actor: Actor,
 ) -> CommissionMatter:
-    """調査の内容の編集. Raises DomainError, StaleEdit, ValidationError."""
+    """Save a Commission visit's date, legal grounds and departments (調査の内容の編集).
+
+    Raises DomainError, StaleEdit or ValidationError.
+    """
     row = _locked(matter, actor, "edit_visit")
     row.check_lock(lock)
     if not (is_survey or is_inspection):
@@ -50,7 +53,10 @@ def edit_visit(
 def add_visit_finding(
     matter: CommissionMatter, *, department: Department | None, text: str, due_on: date | None, on: date, actor: Actor
 ) -> VisitFinding:
-    """指摘事項の登録, told to its department. The same again gives the first back. Raises ValidationError."""
+    """Add a finding to a Commission visit (指摘事項の登録), and notify its department if it has one.
+
+    If an identical finding exists, return that instead. Raises ValidationError.
+    """
     matter = _locked(matter, actor, "add_visit_finding")
     given = {"matter": matter, "department": department, "text": text, "due_on": due_on}
     there: VisitFinding | None = VisitFinding.objects.filter(**given, is_removed=False).first()
@@ -74,7 +80,10 @@ def edit_visit_finding(
     on: date,
     actor: Actor,
 ) -> VisitFinding:
-    """指摘事項の訂正, its removal, or the undo of that. Raises StaleEdit, ReasonRequired, ValidationError."""
+    """Correct, remove or restore a finding of a Commission visit (指摘事項の訂正).
+
+    Raises StaleEdit, ReasonRequired or ValidationError.
+    """
     row = _locked_finding(finding, actor, "edit_visit_finding", lock)
     told = (row.department, row.due_on, row.is_removed)
     row.department, row.text, row.due_on, row.is_removed = department, text, due_on, is_removed
@@ -88,7 +97,10 @@ def edit_visit_finding(
 def improve_visit_finding(
     finding: VisitFinding, *, improvement: str, improved_on: date | None, lock: int, on: date, actor: Actor
 ) -> VisitFinding:
-    """改善状況の入力; without a day it says what is planned. Raises DomainError, StaleEdit, ValidationError."""
+    """Record the improvement for a Commission finding (改善状況の入力). Without `improved_on` it is only planned.
+
+    Raises DomainError, StaleEdit or ValidationError.
+    """
     row = _locked_finding(finding, actor, "improve_visit_finding", lock)
     if row.is_removed:
         raise DomainError("この指摘事項は、取り消されています。")

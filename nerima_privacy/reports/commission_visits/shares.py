@@ -1,4 +1,4 @@
-"""In a reorganisation a finding keeps its department's name, and the successor corrects it."""
+"""Declares that in a reorganization an open finding keeps its department's name, and passes to the successor to fix."""
 
 from collections.abc import Collection
 from datetime import date

@@ -1,4 +1,4 @@
-"""The pages of a visit's details and findings; the visit itself is shown as a matter."""
+"""Views for a Commission visit's details and findings. The visit itself is shown on the matter's page."""
 
 from typing import Any
 
@@ -34,7 +34,7 @@ class AddVisitFindingView(MatterFormView):
 
 
 class VisitFindingListView(ListView):
-    """A department sees its own."""
+    """The list of the Commission's findings. A department sees only its own."""
 
     title = "個人情報保護委員会の指摘事項"
     caption = "実地調査・立入検査の指摘事項。未改善のもの、期限の順。"
@@ -52,7 +52,7 @@ class VisitFindingListView(ListView):
 
 @require_GET
 def view_visitfinding(request: HttpRequest, pk: int) -> HttpResponse:
-    """A finding, also for its department, which does not see the matter."""
+    """Render a Commission finding. Its department may view it without having access to the visit's matter."""
     user: Any = request.user
     finding = rules.find(_FINDINGS, user, "view_visitfinding", pk=pk)
     context = {"finding": finding, "sees_matter": rules.may(user, "view_commissionmatter")}

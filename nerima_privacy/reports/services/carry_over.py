@@ -1,4 +1,4 @@
-"""移行: the yearly figures from before the move, and the declaration that a register is complete."""
+"""Services for migrating (移行): the figures of years before this application, and declaring registers complete."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -14,12 +14,15 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_privacy.reports.models import CARRIED_FIGURES, CarriedOverYear, PresumedCompletion, RegisterCompletion
 
-# (part, whole): figures that cannot exceed another of the same year.
+# (part, whole) pairs: within a year, the part cannot exceed the whole.
 _PARTS = (("requesters", "requests"), ("published_files", "files"))
 
 
 def carried_over_faults(row: CarriedOverYear, on: date) -> dict[str, list[str]]:
-    """What is wrong with the figures of a year, by field; "" for the row. `on` is today."""
+    """Validate a year's carried-over figures, and return the error messages by field.
+
+    The key "" has the errors of the whole row. `on` is today.
+    """
     if row.fiscal_year >= fiscal_year.of(on):
         label = fiscal_year.label(row.fiscal_year)
         return {"fiscal_year": [f"{label}は終了していません。移行値は、終了した年度について入力します。"]}
@@ -34,7 +37,10 @@ def carried_over_faults(row: CarriedOverYear, on: date) -> dict[str, list[str]]:
 
 @transaction.atomic
 def record_carried_over(*, year: int, values: Mapping[str, Any], on: date, actor: Actor) -> CarriedOverYear:
-    """移行値の登録. Raises ValidationError, also for a year that has its figures already."""
+    """Record a fiscal year's carried-over figures (移行値の登録).
+
+    Raises ValidationError, also if the year already has figures.
+    """
     rules.require_action(actor, "record_carried_over")
     if CarriedOverYear.objects.filter(fiscal_year=year).exists():
         label = fiscal_year.label(year)
@@ -46,7 +52,10 @@ def record_carried_over(*, year: int, values: Mapping[str, Any], on: date, actor
 def edit_carried_over(
     row: CarriedOverYear, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor
 ) -> CarriedOverYear:
-    """移行値の編集; a figure that is emptied is counted from its register again. Raises StaleEdit, ValidationError."""
+    """Update a year's carried-over figures (移行値の編集). A cleared figure is counted from its register again.
+
+    Raises StaleEdit or ValidationError.
+    """
     rules.require_action(actor, "edit_carried_over")
     row = CarriedOverYear.objects.select_for_update().get(pk=row.pk)
     row.check_lock(lock)
@@ -55,7 +64,10 @@ def edit_carried_over(
 
 @transaction.atomic
 def enter_report_figures(year: int, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor) -> CarriedOverYear:
-    """The same from the report's page, whether the year has figures already or not. Raises as `edit_carried_over`."""
+    """Create or update a year's carried-over figures from the annual report's page.
+
+    Raises StaleEdit or ValidationError.
+    """
     rules.require_action(actor, "enter_report_figures")
     row = CarriedOverYear.objects.select_for_update().filter(fiscal_year=year).first()
     if row is not None:
@@ -74,29 +86,30 @@ def _save(row: CarriedOverYear, values: Mapping[str, Any], on: date, actor: Acto
 
 @dataclass(frozen=True)
 class Completions:
-    """登録完了の状況 of all registers, which one form edits."""
+    """The completion status (登録完了の状況) of all registers, declared or presumed, which one form edits together."""
 
     declared: Mapping[str, RegisterCompletion]
     presumed: frozenset[str]
 
     @classmethod
     def read(cls, *, locking: bool = False) -> Completions:
-        """As they are stored."""
+        """Load the completion status of all registers, locking the declarations if `locking` is set."""
         rows = RegisterCompletion.objects.select_for_update() if locking else RegisterCompletion.objects.all()
         declared = {row.register: row for row in rows}
         return cls(declared, frozenset(PresumedCompletion.objects.values_list("register", flat=True)) - set(declared))
 
     @property
     def lock(self) -> int:
-        """Grows with each save of any of them."""
+        """The optimistic lock value of all declarations together, which grows whenever any of them is saved."""
         return sum(row.lock for row in self.declared.values())
 
 
 @transaction.atomic
 def declare_registers(*, years: Mapping[str, int | None], lock: int, actor: Actor) -> None:
-    """台帳の登録完了: by ReportedRegister the first fiscal year for which it is complete; None for not complete.
+    """Declare from which fiscal year each register is complete (台帳の登録完了).
 
-    A register that is not named stays as it is. Raises StaleEdit, ValidationError.
+    `years` maps a ReportedRegister to its first complete year, or to None if it is incomplete. Other registers are
+    unchanged. Raises StaleEdit or ValidationError.
     """
     rules.require_action(actor, "declare_registers")
     now = Completions.read(locking=True)

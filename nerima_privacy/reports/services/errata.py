@@ -1,4 +1,4 @@
-"""Publishing and withdrawing lines of an issued report's 正誤表. The report itself is never written."""
+"""Publishes and withdraws the errata (正誤表) of an issued annual report. The report itself is never modified."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -25,7 +25,11 @@ def publish_errata(
     on: date,
     actor: Actor,
 ) -> list[Erratum]:
-    """Add lines: `chosen` from `corrections`, `typed` by a person. `note` is public too; `on` is today."""
+    """Publish errata for the issued annual report of `year`, and return the new rows.
+
+    `chosen` are differences from `corrections`, and `typed` are entered by hand. `note` is public too, and `on` is
+    today.
+    """
     rules.require_action(actor, "publish_errata")
     report = _locked(year)
     if not chosen and not typed:
@@ -52,7 +56,10 @@ def publish_errata(
 
 @transaction.atomic
 def withdraw_errata(year: int, *, rows: Collection[Erratum], reason: str, on: date, actor: Actor) -> list[Erratum]:
-    """Take lines off the 正誤表; they stay in the trail. Raises ReasonRequired."""
+    """Withdraw published errata from the annual report of `year`.
+
+    They stay in the audit trail. Raises ReasonRequired.
+    """
     rules.require_action(actor, "withdraw_errata")
     report = _locked(year)
     found = [row for row in errata.standing(report) if row in rows]

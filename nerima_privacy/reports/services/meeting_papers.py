@@ -1,4 +1,4 @@
-"""A meeting that has yet to hear a report gets it with its present 正誤表."""
+"""Keeps the annual report in the papers of upcoming council meetings up to date with its errata (正誤表)."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -19,7 +19,10 @@ _KEPT = ("number", "branch", "title", "dated", "senders", "on_desk", "is_ready",
 
 @contextmanager
 def updating_papers(report: AnnualReport, on: date, actor: Actor) -> Iterator[None]:
-    """Wrap a change of the 正誤表. A PDF that the secretariat made itself is not replaced."""
+    """Wrap a change to the report's errata, then update its PDF in upcoming meetings and notify the secretariat.
+
+    A PDF that the secretariat made itself is not replaced, and none is if the actor may not edit meeting papers.
+    """
     matter = Report(report)
     coming = MeetingPaper.objects.filter(is_removed=False, meeting__status__in=AHEAD, meeting__held_on__gte=on)
     papers = list(coming.filter(file__name=matter.file_name))

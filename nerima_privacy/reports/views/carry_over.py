@@ -1,4 +1,4 @@
-"""The pages of moving in: carried-over figures, and which registers are complete."""
+"""Views for migrating to this application: carried-over figures (移行値), and declaring registers complete."""
 
 from typing import Any
 
@@ -64,7 +64,7 @@ class CarriedOverFormView(ServiceFormView):
 
     @property
     def subject(self) -> None:
-        """The user comes from the list."""
+        """Always None, because the user comes from the list and not from a row's own page."""
 
 
 class RecordCarriedOverView(CarriedOverFormView):
@@ -95,11 +95,13 @@ class DeclareRegistersView(ServiceFormView):
 
     @property
     def completions(self) -> services.Completions:
-        """Read each time: after a conflict the form is compared with what is stored by then."""
+        """The registers' completion status, reread on each access so that a conflict is compared with
+        the latest data.
+        """
         return services.Completions.read()
 
     def get_back_url(self) -> str:
-        """To the year from whose steps the user came."""
+        """Return the URL of the annual report page, for the year in the query string."""
         year, _error = requested_year(self.request.GET.get("year", ""), self.today)
         return reverse("annual_report", query={"year": year} if year else None)
 

@@ -1,4 +1,4 @@
-"""The pages that publish and withdraw lines of a 正誤表."""
+"""Views that publish and withdraw an annual report's errata (正誤表)."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""見本データの取込み: fills an empty database with a demo ward."""
+"""The `load_demo` command (見本データの取込み), which fills an empty database with a demo ward."""
 
 from argparse import ArgumentParser
 from typing import Any
@@ -12,12 +12,14 @@ from registry.records.demo.demo import DatabaseFilled, load_ward
 
 
 class Command(ProjectCommand):
-    """見本データを取り込む。 Exit codes: 0 done (or nothing to do with --if-empty), 1 the database is not empty."""
+    """The command that loads the demo data into an empty database.
+
+    Exit codes: 0 done (or nothing to do with --if-empty), 1 the database is not empty.
+    """
 
     help = "空のデータベースに見本データを取り込みます。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """Which ward, how much of it, and what bin/serve needs."""
         parser.add_argument("--ward", choices=demo.WARDS, default="nerima", help="取り込む区（初期値: nerima）")
         parser.add_argument(
             "--if-empty", action="store_true", help="データベースが空でない場合は、何もせず正常終了する"
@@ -33,7 +35,7 @@ class Command(ProjectCommand):
         parser.add_argument("--accounts", action="store_true", help="見本の利用者の一覧のみ表示する")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Load, or list the accounts."""
+        """Load the demo ward, or with --accounts only list its user accounts."""
         if options["accounts"]:
             self._list_accounts()
             return

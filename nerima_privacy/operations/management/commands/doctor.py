@@ -1,4 +1,4 @@
-"""導入状態の診断 (docs/guide.md)."""
+"""The `doctor` command (導入状態の診断), which diagnoses the installation. See docs/guide.md."""
 
 import json
 import sys
@@ -15,17 +15,23 @@ from nerima_privacy.operations.diagnosis import report
 
 
 class Command(BaseCommand):
-    """Exit codes: 0 no error (there may be warnings), 1 an error, 2 wrong call."""
+    """The command that runs all installation checks and prints their results.
+
+    Exit codes: 0 no error (there may be warnings), 1 an error, 2 invalid arguments.
+    """
 
     help = "設定、パッケージ、鍵、データベース、プロキシ、メール、一括処理、バックアップを診断し、対処方法を示します。"
-    requires_system_checks = []  # it reports what they would stop it for
+    requires_system_checks = []  # it must report the problems that system checks would stop it for
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--test-mail", default="", metavar="ADDRESS", help="この宛先にテストメールを1通送信する")
         parser.add_argument("--format", choices=["text", "json"], default="text")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """A line for each check, or JSON {"version", "checks": [{"code", "subject", "state", "messages"}]}."""
+        """Run the installation checks, print a line for each, and exit with 1 if any found an error.
+
+        With `--format json` the output is {"version", "checks": [{"code", "subject", "state", "messages"}]}.
+        """
         address = options["test_mail"]
         if address:
             _require_address(address)

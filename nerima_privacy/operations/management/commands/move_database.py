@@ -1,4 +1,4 @@
-"""データベースの移行 (docs/guide.md): from SQLite to PostgreSQL."""
+"""The `move_database` command (データベースの移行), which moves from SQLite to PostgreSQL. See docs/guide.md."""
 
 from argparse import ArgumentParser
 from typing import Any
@@ -12,17 +12,19 @@ from nerima_privacy.operations.stopping import tidy_on_term
 
 
 class Command(ProjectCommand):
-    """Exit codes: 0 moved and verified, 1 refused or failed (the source is as it was), 2 wrong call."""
+    """The command that copies the SQLite database into an empty PostgreSQL database.
+
+    Exit codes: 0 moved and verified, 1 refused or failed (the source is unchanged), 2 invalid arguments.
+    """
 
     help = "SQLite のデータを、空の PostgreSQL のデータベースに複写して検証します。移行元は変更しません。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """The target."""
         parser.add_argument("--to", required=True, metavar="URL", help="移行先（postgresql://…）")
 
     @tidy_on_term()
     def handle(self, *args: Any, to: str, **options: Any) -> None:
-        """Progress, then what is left to do."""
+        """Move the database to the URL `to`, printing the progress and then the operator's remaining steps."""
         try:
             rows = database_move.move(to, self._report)
         except (database_move.MoveRefused, DatabaseError) as refusal:

@@ -1,4 +1,4 @@
-"""版の更新 (docs/guide.md): run by the new program, while the service is stopped."""
+"""The `upgrade` command (版の更新). Run it with the new release while the service is stopped; see docs/guide.md."""
 
 from argparse import ArgumentParser
 from dataclasses import replace
@@ -25,13 +25,15 @@ UNCHANGED = "データは変更していません。"
 
 
 class Command(BaseCommand):
-    """Exit codes: 0 upgraded and verified, 1 refused or failed, 2 wrong call."""
+    """The command that backs up the data and upgrades it to this release.
+
+    Exit codes: 0 upgraded and verified, 1 refused or failed, 2 invalid arguments.
+    """
 
     help = "事前の確認とバックアップの後、データをこの版に更新し、履歴を検証します。サービスを停止して実行します。"
-    requires_system_checks = []  # its own checks come first, and say more
+    requires_system_checks = []  # its own checks run first and give more detail
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """Where the backup goes, and for whom."""
         parser.add_argument("--folder", type=Path, help="バックアップの保存先（初期値: 毎晩のバックアップと同じ）")
         parser.add_argument("--to", action="append", metavar="KEY", help="age の公開鍵（初期値: BACKUP_KEY）")
         parser.add_argument("--check", action="store_true", help="確認だけを行う（稼働中にも実行できます）")
@@ -39,7 +41,11 @@ class Command(BaseCommand):
 
     @tidy_on_term()
     def handle(self, *args: Any, folder: Path | None, to: list[str] | None, **options: Any) -> None:
-        """Say each step as it begins, the way back however it ends, and at last what is left to do."""
+        """Check the installation, make a backup and run the upgrade, or resume an interrupted one.
+
+        Prints each step as it begins, the rollback instructions even on failure, and finally the operator's remaining
+        work.
+        """
         recipients = to or list(filter(None, [settings.BACKUP_KEY]))
         if not recipients and is_production():
             raise CommandError("バックアップの公開鍵（age1…）を、BACKUP_KEY か --to で指定してください。", returncode=2)
@@ -52,7 +58,8 @@ class Command(BaseCommand):
             self._say(f"版 {settings.RELEASE} に更新できます。{UNCHANGED}")
             return
         marker, applied = upgrade_marker.read(), MigrationRecorder.Migration.objects.count()
-        # While no table has changed, the earlier program may have been in use again: the first backup would be stale.
+        # Resume only if a table has changed. Otherwise the old release may have been used again, and the first backup
+        # would be stale.
         if marker and marker.migrations != applied:
             self._say(f"「{marker.stage}」で中断した更新を再開します。バックアップは、最初の実行のものを使います。")
         else:
@@ -67,7 +74,7 @@ class Command(BaseCommand):
         self._say(f"運用担当者の残りの作業：{left or 'ありません。'}\nサービスを起動してください。")
 
     def _back_up(self, folder: Path | None, recipients: list[str], rehearse: bool) -> str:
-        """Gives the way back to it."""
+        """Make the pre-upgrade backup, and return the rollback instructions to show the operator."""
         try:
             with progress.stage("更新前のバックアップ", self._say):
                 keys = recipients or [upgrade.own_recipient()]
@@ -99,4 +106,4 @@ class Command(BaseCommand):
 
     def _say(self, text: str) -> None:
         self.stdout.write(text)
-        self.stdout.flush()  # a long step follows
+        self.stdout.flush()  # a long step may follow

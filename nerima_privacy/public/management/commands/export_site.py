@@ -14,16 +14,18 @@ from nerima_privacy.public.site import services
 
 
 class Command(ProjectCommand):
-    """Exit codes: 0 written, 1 not written."""
+    """The command that exports the public site as a ZIP file. Exit codes: 0 written, 1 not written."""
 
     help = "公表ページ、PDFおよびオープンデータを、ウェブサーバーにそのまま置けるZIPに出力します。"
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        """Where to write."""
         parser.add_argument("file", type=Path, help="出力するZIPのファイル名")
 
     def handle(self, *args: str, **options: Path) -> None:
-        """The export also appears on the page 公表サイト, where its upload is recorded."""
+        """Write the public site to the given ZIP file, and store the export.
+
+        The export then appears on the public site page (公表サイト), where its upload is recorded.
+        """
         path = Path(options["file"])
         try:
             with temp_files.whole_file(path, mode=0o644) as file:
